@@ -24,6 +24,11 @@ class FaultCheckIT {
     }
 
     @Test
+    void clientsOfFiveMembersSeeNoViolation(@TempDir Path directory) throws IOException, InterruptedException {
+        check(directory, COMMAND.toString(), "--seconds", "0", "--members", "5", "--only", "leader-killed,follower-stopped,all-killed");
+    }
+
+    @Test
     @EnabledIfEnvironmentVariable(named = NativeExecutable.VARIABLE, matches = ".+")
     void clientsOfBothBuildsSeeNoViolation(@TempDir Path directory) throws IOException, InterruptedException {
         check(directory, COMMAND.toString(), "--seconds", "0", "--mixed");

@@ -28,11 +28,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A cluster of three members, each on its own disk where possible, with ports for a fourth node that replaces a member. Only
+ * A cluster of members, each on its own disk where possible, with ports for another node that replaces a member. Only
  * {@link #members} and {@link #member} are thread-safe.
  */
 final class FaultCluster implements AutoCloseable {
-    static final int SIZE = 3;
+    static final int SIZE = Integer.getInteger("faults.members", 3);
+
+    /** The launcher of an older release for the second node; empty for none. */
+    private static final String OLD = System.getProperty("faults.old", "");
 
     /** The maximum number of running nodes. */
     static final int NODES = SIZE + 1;
@@ -100,6 +103,9 @@ final class FaultCluster implements AutoCloseable {
                 .with("PAXOSKV_INSECURE", "true");
         if (mixed && index % 2 == 1) {
             process.with(NativeExecutable.VARIABLE, "");
+        }
+        if (index == 1 && !OLD.isEmpty()) {
+            process.with(NativeExecutable.VARIABLE, "").launchedBy(Path.of(OLD));
         }
         process.start();
         Member member = new Member(

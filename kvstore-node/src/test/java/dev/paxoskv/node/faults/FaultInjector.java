@@ -17,11 +17,9 @@ final class FaultInjector {
     /** Injects all faults of a step, and returns an action that ends them. */
     Runnable start(Step step) {
         Member leader = cluster.awaitLeader();
-        List<Member> followers = cluster.members().stream()
-                .filter(member -> !member.equals(leader))
-                .toList();
+        List<Member> followers = others(leader);
         Member follower = followers.get(step.follower());
-        Member other = followers.get(1 - step.follower());
+        Member other = followers.get((step.follower() + 1) % followers.size());
         List<Runnable> ends = step.kinds().stream()
                 .map(kind -> start(kind, leader, follower, other, step.percent()))
                 .toList();
@@ -36,11 +34,11 @@ final class FaultInjector {
             case LEADER_STOPPED -> stop(leader);
             case FOLLOWER_STOPPED -> stop(follower);
             case LEADER_CUT_OFF -> {
-                drop(leader, List.of(follower, other));
-                yield drop(List.of(follower, other), leader);
+                drop(leader, others(leader));
+                yield drop(others(leader), leader);
             }
-            case LEADER_NOT_HEARD -> drop(List.of(follower, other), leader);
-            case LEADER_DEAF -> drop(leader, List.of(follower, other));
+            case LEADER_NOT_HEARD -> drop(others(leader), leader);
+            case LEADER_DEAF -> drop(leader, others(leader));
             case LINK_CUT -> {
                 drop(leader, List.of(follower));
                 yield drop(follower, List.of(leader));
@@ -65,6 +63,10 @@ final class FaultInjector {
             case ROLLING_RESTART -> restartEach();
             case OVERLOAD -> overload(other, follower);
         };
+    }
+
+    private List<Member> others(Member one) {
+        return cluster.members().stream().filter(member -> !member.equals(one)).toList();
     }
 
     /** Ends a fault that ends by itself. */
@@ -99,10 +101,7 @@ final class FaultInjector {
 
     private Runnable losePackets(int percent) {
         for (Member at : cluster.members()) {
-            List<Member> others = cluster.members().stream()
-                    .filter(member -> !member.equals(at))
-                    .toList();
-            network.drop(at, others, percent);
+            network.drop(at, others(at), percent);
         }
         return network::heal;
     }

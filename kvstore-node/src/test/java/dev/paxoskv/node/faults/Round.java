@@ -27,6 +27,10 @@ import java.util.stream.IntStream;
  */
 final class Round {
     static final int KEYS = 6;
+    
+    /** Further members have no writers and readers, so that the leader sends them their entries in batches. */
+    private static final int MEMBERS_WITH_CLIENTS = 3;
+
     private static final int READERS = 3;
     private static final double READS_PER_SECOND = 40;
     private static final int WRITES_BEFORE = 20;
@@ -165,7 +169,7 @@ final class Round {
 
     /** Starts writers that each use one node, so that an unresponsive node blocks only them. Readers use any node. */
     private void startClients(ExecutorService clients) {
-        for (int i = 0; i < FaultCluster.SIZE; i++) {
+        for (int i = 0; i < MEMBERS_WITH_CLIENTS; i++) {
             int home = i;
             for (StoreClient client : stores) {
                 Writer writer = new Writer(client, recorder, gap, keys);
@@ -199,7 +203,7 @@ final class Round {
     private void readAnyKey() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         StoreClient client = stores.get(random.nextInt(stores.size()));
-        read(client, random.nextInt(FaultCluster.SIZE), keys.get(random.nextInt(KEYS)), random.nextInt(4) == 0);
+        read(client, random.nextInt(MEMBERS_WITH_CLIENTS), keys.get(random.nextInt(KEYS)), random.nextInt(4) == 0);
     }
 
     private boolean read(StoreClient client, int node, String key, boolean stale) {
