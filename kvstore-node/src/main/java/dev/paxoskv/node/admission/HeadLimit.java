@@ -82,7 +82,8 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
         received = Math.min(LONGEST, received + size);
         if (!complete && !hasDeadline) {
             hasDeadline = true;
-            head(context).schedule(context.executor(), arrival, () -> close(context, "its request did not arrive in time"));
+            head(context)
+                    .schedule(context.executor(), arrival, () -> close(context, "its request did not arrive in time"));
         }
         if (received > SMALL) {
             long more = received - taken;

@@ -20,7 +20,10 @@ record Execution(Console console) implements IExecutionStrategy {
     public int execute(ParseResult parsed) {
         CommandLine command = parsed.asCommandLineList().getLast();
         ParseResult given = command.getParseResult();
-        if (List.of(given.matchedOptionValue("--password-file", ""), given.matchedOptionValue("--token-file", ""), given.matchedOptionValue("--source-password-file", ""))
+        if (List.of(
+                                given.matchedOptionValue("--password-file", ""),
+                                given.matchedOptionValue("--token-file", ""),
+                                given.matchedOptionValue("--source-password-file", ""))
                         .contains(TextInput.STANDARD_INPUT)
                 && given.matchedArgs().stream()
                                 .filter(Execution::readsStandardInput)

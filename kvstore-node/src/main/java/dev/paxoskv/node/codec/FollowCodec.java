@@ -51,7 +51,8 @@ public final class FollowCodec {
 
     public static SetFollowState step(SetFollowStateRequest in) {
         UnknownFieldCheck.require(in, "step of a cut-over");
-        return new SetFollowState(phase(in.getExpectedPhase()), in.getExpectedAttempt(), phase(in.getPhase()), in.getFinalRevision());
+        return new SetFollowState(
+                phase(in.getExpectedPhase()), in.getExpectedAttempt(), phase(in.getPhase()), in.getFinalRevision());
     }
 
     private static ApplyRevisionsRequest.Builder copy(ApplyRevisions copy) {
@@ -61,7 +62,9 @@ public final class FollowCodec {
                 .setSourceClusterId(copy.source())
                 .setExpectedRevision(copy.expectedRevision())
                 .addAllEndedLeases(copy.endedLeases());
-        copy.leases().forEach(lease -> out.addLeases(CopiedLease.newBuilder().setId(lease.id()).setTtl(lease.ttl())));
+        copy.leases()
+                .forEach(lease ->
+                        out.addLeases(CopiedLease.newBuilder().setId(lease.id()).setTtl(lease.ttl())));
         for (List<Change> changes : copy.revisions()) {
             CopiedRevision.Builder revision = CopiedRevision.newBuilder();
             changes.forEach(each -> revision.addChanges(change(each)));
@@ -119,9 +122,18 @@ public final class FollowCodec {
         UnknownFieldCheck.require(delete, "copied delete");
         return switch (in.getChangeCase()) {
             case PUT ->
-                new Written(Bytes.unwrap(put.getKey()), Bytes.unwrap(put.getValue()), put.getLease(), put.getCreateRevision(), put.getVersion());
+                new Written(
+                        Bytes.unwrap(put.getKey()),
+                        Bytes.unwrap(put.getValue()),
+                        put.getLease(),
+                        put.getCreateRevision(),
+                        put.getVersion());
             case DELETE ->
-                new Deleted(Bytes.unwrap(delete.getKey()), Bytes.unwrap(delete.getRangeEnd()), delete.getLease(), delete.getCount());
+                new Deleted(
+                        Bytes.unwrap(delete.getKey()),
+                        Bytes.unwrap(delete.getRangeEnd()),
+                        delete.getLease(),
+                        delete.getCount());
             case CHANGE_NOT_SET -> throw new MalformedException("a copied change is empty");
         };
     }
@@ -139,7 +151,13 @@ public final class FollowCodec {
     public static Report report(FollowReport in, long millis) {
         UnknownFieldCheck.require(in, "report of a follower");
         return new Report(
-                millis, in.getSourceRevision(), in.getLagMillis(), in.getObstaclesList(), in.getComparedRevision(), in.getFailure(), in.getSourceCompactRevision());
+                millis,
+                in.getSourceRevision(),
+                in.getLagMillis(),
+                in.getObstaclesList(),
+                in.getComparedRevision(),
+                in.getFailure(),
+                in.getSourceCompactRevision());
     }
 
     public static FollowPhase phase(Phase phase) {

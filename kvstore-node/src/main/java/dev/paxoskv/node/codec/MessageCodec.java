@@ -48,7 +48,8 @@ public final class MessageCodec {
                                 .setChosenUpTo(ack.chosenUpTo())
                                 .setDurableUpTo(ack.durableUpTo())
                                 .setWriteMicros(ack.writeMicros())
-                                .setLoading(ack.loading()).setPatient(ack.patient()))
+                                .setLoading(ack.loading())
+                                .setPatient(ack.patient()))
                         .build();
             case Message.Forward forward -> out.setForward(forward(forward)).build();
             case Message.ForwardRejected rejected ->
@@ -153,7 +154,8 @@ public final class MessageCodec {
                         chosen(in.getHeartbeatAck().getChosenUpTo()),
                         chosen(in.getHeartbeatAck().getDurableUpTo()),
                         count(in.getHeartbeatAck().getWriteMicros(), "write time"),
-                        in.getHeartbeatAck().getLoading(), in.getHeartbeatAck().getPatient());
+                        in.getHeartbeatAck().getLoading(),
+                        in.getHeartbeatAck().getPatient());
             case FORWARD -> forward(in.getForward());
             case FORWARD_REJECTED ->
                 new Message.ForwardRejected(

@@ -205,7 +205,9 @@ public record NodeConfig(
                 login.ttl(),
                 login.publicKeyFile()
                         .map(file -> TokenOptions.Keys.read(login.algorithm().strip(), file, signing))
-                        .or(() -> login.privateKeyFile().map(file -> TokenOptions.Keys.derive(login.algorithm().strip(), file)))
+                        .or(() -> login.privateKeyFile()
+                                .map(file -> TokenOptions.Keys.derive(
+                                        login.algorithm().strip(), file)))
                         .orElse(null),
                 login.required());
     }

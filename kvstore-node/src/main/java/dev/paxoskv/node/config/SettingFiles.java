@@ -72,7 +72,8 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
         if (!name.matches()) {
             return;
         }
-        Path file = Path.of(URLDecoder.decode(name.group(1).replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8));
+        Path file = Path.of(URLDecoder.decode(
+                name.group(1).replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8));
         List<String> lost = parse(text(file)).orElseGet(Properties::new).stringPropertyNames().stream()
                 .filter(key -> key.startsWith(SettingNames.PREFIX) && source.getValue(key) == null)
                 .sorted()

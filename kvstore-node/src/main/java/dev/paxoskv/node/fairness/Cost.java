@@ -55,7 +55,10 @@ public final class Cost {
                 yield bytes;
             }
             case ApplyRevisions copy ->
-                KEY * copy.leases().size() + copy.changes().stream().mapToLong(change -> KEY + change.bytes()).sum();
+                KEY * copy.leases().size()
+                        + copy.changes().stream()
+                                .mapToLong(change -> KEY + change.bytes())
+                                .sum();
             case Operation _ -> 0;
         };
     }

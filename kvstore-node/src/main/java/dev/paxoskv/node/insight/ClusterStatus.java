@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param placements what each member has last reported, also if it does not answer now
  * @param following the {@link FollowAlarms}
  */
-public record ClusterStatus(NodeStatus node, List<Reported> members, Map<MemberId, Placed> placements, List<Alarm> following) {
+public record ClusterStatus(
+        NodeStatus node, List<Reported> members, Map<MemberId, Placed> placements, List<Alarm> following) {
     /** Reports are not taken at the same moment, so a busy member seems to lag a little. */
     static final long MAX_LAG = 10_000;
 

@@ -51,7 +51,8 @@ public final class FollowAlarms {
                 : "The lag was " + report.lagMillis() + " ms, " + ago(report.millis(), nowMillis);
         String comparison = state.comparedMillis() == 0
                 ? "No comparison has passed yet."
-                : "The stores were equal at revision " + report.comparedRevision() + ", " + ago(state.comparedMillis(), nowMillis);
+                : "The stores were equal at revision " + report.comparedRevision() + ", "
+                        + ago(state.comparedMillis(), nowMillis);
         Alarm progress = Alarm.warning(
                 "following",
                 "The cluster follows an etcd, and accepts no writes. " + lag + " " + comparison,
@@ -60,7 +61,9 @@ public final class FollowAlarms {
                 .filter(text -> isAdministrator && !text.isEmpty())
                 .distinct()
                 .map(text -> Alarm.warning(
-                        "follow_obstacle", "This prevents a cut-over: " + text, "The log of paxoskv follow run has more."));
+                        "follow_obstacle",
+                        "This prevents a cut-over: " + text,
+                        "The log of paxoskv follow run has more."));
         return Stream.concat(Stream.of(progress), obstacles);
     }
 

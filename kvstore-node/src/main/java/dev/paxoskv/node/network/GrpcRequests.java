@@ -11,7 +11,8 @@ public final class GrpcRequests {
     private static final String TYPE = "application/grpc";
 
     /** Only the packages of the services: the token routes accept any path that begins with their name. */
-    private static final Pattern METHOD = Pattern.compile("/(etcdserverpb|v3lockpb|v3electionpb|paxoskv|grpc)\\.[\\w.]+/\\w+");
+    private static final Pattern METHOD =
+            Pattern.compile("/(etcdserverpb|v3lockpb|v3electionpb|paxoskv|grpc)\\.[\\w.]+/\\w+");
 
     private GrpcRequests() {}
 

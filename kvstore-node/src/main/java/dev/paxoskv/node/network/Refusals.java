@@ -78,7 +78,8 @@ public final class Refusals {
     public static void watchTls(Channel accepted) {
         TlsWatch watch = new TlsWatch(accepted.remoteAddress(), accepted.localAddress());
         accepted.pipeline().addFirst(watch);
-        var _ = accepted.closeFuture().addListener(_ -> watch.closed(accepted.pipeline().get(SslHandler.class)));
+        var _ = accepted.closeFuture()
+                .addListener(_ -> watch.closed(accepted.pipeline().get(SslHandler.class)));
     }
 
     /** Reports it if a library ends a connection of HTTP/2 with an error. */

@@ -70,7 +70,8 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
         addedRevisions = bump.addedTo(header.revision());
         StateSink state =
                 begin(header.genesis().alpha(), header.latestConfiguration().epoch() + 1, header.featureLevel());
-        StateFiller filling = StateFiller.otherCluster(StateRestorer.withFollowState(state, this::continued), Limits.DEFAULT);
+        StateFiller filling =
+                StateFiller.otherCluster(StateRestorer.withFollowState(state, this::continued), Limits.DEFAULT);
         filling.begin(header);
         filler = filling;
     }

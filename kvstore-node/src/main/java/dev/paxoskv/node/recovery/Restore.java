@@ -43,7 +43,10 @@ public final class Restore {
             RevisionBump bump)
             throws E {
         return run(
-                engine, directory, cluster, held -> Replacement.build(held, engine, founder, cluster, bump, false, snapshot));
+                engine,
+                directory,
+                cluster,
+                held -> Replacement.build(held, engine, founder, cluster, bump, false, snapshot));
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.paxoskv.node.replica;
 
 import dev.paxoskv.node.paxos.Input;
-
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;

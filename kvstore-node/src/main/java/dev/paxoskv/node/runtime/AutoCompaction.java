@@ -84,7 +84,8 @@ final class AutoCompaction implements AutoCloseable {
         this.nanoTime = nanoTime;
         copyDueAt = nanoTime.getAsLong();
         policyStartsAt = copyDueAt;
-        this.policy = new CompactionPolicy(retention.toNanos(), maxRevisions, revisionsInterval.toNanos(), nanoTime.getAsLong());
+        this.policy = new CompactionPolicy(
+                retention.toNanos(), maxRevisions, revisionsInterval.toNanos(), nanoTime.getAsLong());
         policy.resume(storage.revisionAges(), nanoTime.getAsLong());
     }
 
@@ -126,7 +127,9 @@ final class AutoCompaction implements AutoCloseable {
         long kept = Math.max(HISTORY_OF_COPY.toMillis(), retention.toMillis());
         long old = view.times().at(now - kept, now) instanceof RevisionTimes.Found(long revision) ? revision : 0;
         long target = Math.min(old, view.follow().report().sourceCompacted());
-        if (target > view.compactRevision() && nanos - copyDueAt >= 0 && service.status().role() == Role.LEADER) {
+        if (target > view.compactRevision()
+                && nanos - copyDueAt >= 0
+                && service.status().role() == Role.LEADER) {
             copyDueAt = nanos + PAUSE_OF_COPY.toNanos();
             var _ = write(view, new Operation.Compact(target));
         }

@@ -293,7 +293,13 @@ final class ClusterMember implements RenewalBackup {
                         space,
                         onFailure,
                         new ReplicaEvents(
-                                metrics, started, runner, watches, Objects.requireNonNull(chronicle), judge, this::isCopying)));
+                                metrics,
+                                started,
+                                runner,
+                                watches,
+                                Objects.requireNonNull(chronicle),
+                                judge,
+                                this::isCopying)));
         transport = started;
         replica = running;
         running.start();

@@ -16,10 +16,22 @@ record FollowMetrics(MeterRegistry registry, ReplicatedStore store) {
         gauge("paxoskv.follow.active", "1 until the cluster has taken over from etcd", _ -> 1);
         gauge("paxoskv.follow.sealed", "1 during a cut-over", state -> state.phase() == Phase.SEALED ? 1 : 0);
         gauge("paxoskv.follow.failed", "1 if the copy of etcd is unusable", state -> state.hasFailed() ? 1 : 0);
-        gauge("paxoskv.follow.obstacles", "Reported obstacles to a cut-over", state -> state.report().obstacles().size());
-        gauge("paxoskv.follow.lag.seconds", "The reported lag behind etcd", state -> state.report().lagMillis() / MILLIS);
-        gauge("paxoskv.follow.report.timestamp.seconds", "When a follower last reported", state -> state.report().millis() / MILLIS);
-        gauge("paxoskv.follow.comparison.timestamp.seconds", "When both stores were last found equal", state -> state.comparedMillis() / MILLIS);
+        gauge(
+                "paxoskv.follow.obstacles",
+                "Reported obstacles to a cut-over",
+                state -> state.report().obstacles().size());
+        gauge(
+                "paxoskv.follow.lag.seconds",
+                "The reported lag behind etcd",
+                state -> state.report().lagMillis() / MILLIS);
+        gauge(
+                "paxoskv.follow.report.timestamp.seconds",
+                "When a follower last reported",
+                state -> state.report().millis() / MILLIS);
+        gauge(
+                "paxoskv.follow.comparison.timestamp.seconds",
+                "When both stores were last found equal",
+                state -> state.comparedMillis() / MILLIS);
     }
 
     private void gauge(String name, String description, ToDoubleFunction<FollowState> value) {

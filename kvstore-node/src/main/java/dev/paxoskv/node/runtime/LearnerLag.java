@@ -80,7 +80,8 @@ final class LearnerLag implements AutoCloseable {
         while (samples.size() > (learners.isEmpty() ? 0 : MAX_SAMPLES)) {
             samples.pollFirstEntry();
         }
-        learners.forEach((name, known) -> update(byName.computeIfAbsent(name, _ -> new Lag(name, nanos)), known, nanos));
+        learners.forEach((name, known) ->
+                update(byName.computeIfAbsent(name, _ -> new Lag(name, nanos)), known, nanos));
     }
 
     private void update(Lag lag, ClusterView.Progress known, long nanos) {

@@ -199,7 +199,8 @@ final class Access {
 
     private CompletableFuture<Reply> writeAtLevel(RequestContext request, Operation operation) {
         return levels.write(
-                () -> sealed.write(request, operation, () -> writeAsClient(request, operation)), second -> request.hold(Cost.bytes(operation), second));
+                () -> sealed.write(request, operation, () -> writeAsClient(request, operation)),
+                second -> request.hold(Cost.bytes(operation), second));
     }
 
     /** The revisions and reports of a follower would flood the audit log. */

@@ -146,7 +146,14 @@ public final class Overview {
                         history,
                         (status, oldest) -> new Status(
                                 status,
-                                Stream.of(FollowAlarms.notices(access.follow(), System.currentTimeMillis(), rights.isAdministrator()), Pressure.notices(status.members(), knowsClass), status.notices().stream()).flatMap(notices -> notices)
+                                Stream.of(
+                                                FollowAlarms.notices(
+                                                        access.follow(),
+                                                        System.currentTimeMillis(),
+                                                        rights.isAdministrator()),
+                                                Pressure.notices(status.members(), knowsClass),
+                                                status.notices().stream())
+                                        .flatMap(notices -> notices)
                                         .toList(),
                                 oldest.orElse(null)));
     }
@@ -200,10 +207,12 @@ public final class Overview {
 
     /** Returns the members that answer that they have no space. */
     CompletableFuture<List<MemberId>> withoutSpace() {
-        return sharedStatus().thenApply(all -> all.members().stream()
-                .filter(each -> each.status() instanceof MemberStatus own && !own.space().state().equals("ok"))
-                .map(each -> each.member().id())
-                .toList());
+        return sharedStatus()
+                .thenApply(all -> all.members().stream()
+                        .filter(each -> each.status() instanceof MemberStatus own
+                                && !own.space().state().equals("ok"))
+                        .map(each -> each.member().id())
+                        .toList());
     }
 
     /** Ends a member's alarm of the data quota, and completes with whether it has confirmed that there was one. */
@@ -254,7 +263,11 @@ public final class Overview {
     }
 
     private ClusterStatus statusOf(List<ClusterStatus.Reported> members) {
-        return new ClusterStatus(access.node().status(), members, placements.remember(members), FollowAlarms.of(access.follow(), System.currentTimeMillis()));
+        return new ClusterStatus(
+                access.node().status(),
+                members,
+                placements.remember(members),
+                FollowAlarms.of(access.follow(), System.currentTimeMillis()));
     }
 
     private static ClusterStatus.Reported reported(Member member, PeerReports.Answer answer) {

@@ -38,13 +38,15 @@ final class SealedWrites {
     }
 
     /** Executes a write, and once more if it has met a seal that ends in time. */
-    CompletableFuture<Reply> write(RequestContext request, Operation operation, Supplier<CompletableFuture<Reply>> write) {
+    CompletableFuture<Reply> write(
+            RequestContext request, Operation operation, Supplier<CompletableFuture<Reply>> write) {
         CompletableFuture<Reply> first = write.get();
         return first.thenCompose(reply -> {
             if (!(reply instanceof Reply.Failure failure) || failure.code() != ErrorCode.SEALED) {
                 return first;
             }
-            CompletableFuture<Reply> second = request.await(join()).thenCompose(unsealed -> unsealed ? write.get() : first);
+            CompletableFuture<Reply> second =
+                    request.await(join()).thenCompose(unsealed -> unsealed ? write.get() : first);
             request.hold(Cost.bytes(operation), second);
             return second;
         });
@@ -68,7 +70,9 @@ final class SealedWrites {
             unsealed = !isSealed.getAsBoolean();
             long now = nanoTime.getAsLong();
             waiting.removeIf(each -> each.unsealed().isCancelled());
-            due = waiting.stream().takeWhile(each -> unsealed || now - each.since() >= timeoutNanos).toList();
+            due = waiting.stream()
+                    .takeWhile(each -> unsealed || now - each.since() >= timeoutNanos)
+                    .toList();
             waiting.subList(0, due.size()).clear();
             if (!waiting.isEmpty()) {
                 nextTick.execute(this::tick);

@@ -97,8 +97,7 @@ public final class Turns {
 
         largestRequest = options.largestRequest();
         timeoutNanos = options.requestTimeout().toNanos();
-        scheduler = new Scheduler<>(
-                options.pendingBytes(), LIST_THREADS, timeoutNanos, clock.getAsLong());
+        scheduler = new Scheduler<>(options.pendingBytes(), LIST_THREADS, timeoutNanos, clock.getAsLong());
     }
 
     /** A monotonic clock that starts at the time of day, so that it roughly agrees with those of the other members. */

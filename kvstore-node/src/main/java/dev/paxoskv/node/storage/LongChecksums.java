@@ -57,7 +57,8 @@ public final class LongChecksums {
             words.get(window, DEGREE, count);
             for (int i = 0; i < count; i++) {
                 int at = i & (STEP - 1); // shows the compiler that no index needs a check
-                window[at + DEGREE] ^= window[at + 144] ^ window[at + 54] ^ window[at + 39] ^ window[at + 14] ^ window[at];
+                window[at + DEGREE] ^=
+                        window[at + 144] ^ window[at + 54] ^ window[at + 39] ^ window[at + 14] ^ window[at];
             }
             System.arraycopy(window, count, window, 0, DEGREE);
         }

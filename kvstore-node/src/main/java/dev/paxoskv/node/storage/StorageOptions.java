@@ -16,7 +16,12 @@ import java.util.function.LongSupplier;
  * @param sharesDirectory whether a new directory may contain the files of other programs
  */
 public record StorageOptions(
-        int segmentBytes, int cacheMegabytes, int unsavedMegabytes, StorageListener listener, LongSupplier nanoTime, boolean sharesDirectory) {
+        int segmentBytes,
+        int cacheMegabytes,
+        int unsavedMegabytes,
+        StorageListener listener,
+        LongSupplier nanoTime,
+        boolean sharesDirectory) {
 
     /** The smallest segment. */
     public static final int MIN_SEGMENT_BYTES = 64 << 10;
@@ -29,7 +34,11 @@ public record StorageOptions(
 
     /** Creates options for a directory that must be empty at first. */
     public StorageOptions(
-            int segmentBytes, int cacheMegabytes, int unsavedMegabytes, StorageListener listener, LongSupplier nanoTime) {
+            int segmentBytes,
+            int cacheMegabytes,
+            int unsavedMegabytes,
+            StorageListener listener,
+            LongSupplier nanoTime) {
         this(segmentBytes, cacheMegabytes, unsavedMegabytes, listener, nanoTime, false);
     }
 

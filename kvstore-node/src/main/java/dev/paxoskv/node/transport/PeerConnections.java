@@ -123,7 +123,8 @@ final class PeerConnections extends ChannelInboundHandlerAdapter {
 
         /** Closes it after this time, unless the result is canceled. */
         ScheduledFuture<?> closeAfter(int seconds) {
-            return channel.eventLoop().schedule(() -> close("the caller did not introduce itself in time"), seconds, TimeUnit.SECONDS);
+            return channel.eventLoop()
+                    .schedule(() -> close("the caller did not introduce itself in time"), seconds, TimeUnit.SECONDS);
         }
 
         /** Closes it at once. HTTP/2 would wait for the calls. */

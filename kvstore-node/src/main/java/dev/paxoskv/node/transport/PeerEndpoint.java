@@ -194,9 +194,7 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
             if (!isGenuine(asker)) {
                 String cause = "the caller's certificate is not valid for the address in its introduction";
                 Refusals.log(Caller.current().address(), null, cause);
-                replies.onError(Status.PERMISSION_DENIED
-                        .withDescription(cause)
-                        .asRuntimeException());
+                replies.onError(Status.PERMISSION_DENIED.withDescription(cause).asRuntimeException());
                 return;
             }
             replies.onNext(IntroductionCodec.encodeReply(answer.apply(asker)));

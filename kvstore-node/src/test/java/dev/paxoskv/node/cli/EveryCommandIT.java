@@ -74,7 +74,13 @@ class EveryCommandIT {
         assertThat(tour.unvisited())
                 .as("commands that this test lacks")
                 .containsOnly(
-                        "node", "local", "follow run", "follow status", "follow cutover", "follow abort", "follow promote");
+                        "node",
+                        "local",
+                        "follow run",
+                        "follow status",
+                        "follow cutover",
+                        "follow abort",
+                        "follow promote");
     }
 
     private void keys(CommandTour tour) throws IOException {
@@ -187,7 +193,11 @@ class EveryCommandIT {
     private void compare(CommandTour tour) {
         try (TlsNode empty = new TlsNode(directory, "empty")) {
             String line = "compare --source %s --source-cacert %s --source-cert %s --source-key %s"
-                    .formatted(empty.etcdUrl(), TestCertificates.NODE.authority(), TestCertificates.NODE.certificate(), TestCertificates.NODE.key());
+                    .formatted(
+                            empty.etcdUrl(),
+                            TestCertificates.NODE.authority(),
+                            TestCertificates.NODE.certificate(),
+                            TestCertificates.NODE.key());
             tour.run(line + " --at 1 => equal");
             tour.fails(line, 4, "revision: 1 in the source");
         }

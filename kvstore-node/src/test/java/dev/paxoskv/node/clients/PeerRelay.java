@@ -102,7 +102,9 @@ public final class PeerRelay implements AutoCloseable {
         Semaphore room = new Semaphore(MAX_DELAYED);
         byte[] buffer = new byte[16 << 10];
         try (ScheduledExecutorService line = Executors.newSingleThreadScheduledExecutor()) {
-            for (int length = from.getInputStream().read(buffer); length >= 0; length = from.getInputStream().read(buffer)) {
+            for (int length = from.getInputStream().read(buffer);
+                    length >= 0;
+                    length = from.getInputStream().read(buffer)) {
                 byte[] bytes = Arrays.copyOf(buffer, length);
                 awaitHealed(ends);
                 Await.until("the receiver reads", TestCluster.PATIENCE, room::tryAcquire);

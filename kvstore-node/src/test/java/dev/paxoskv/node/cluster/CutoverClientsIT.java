@@ -53,7 +53,9 @@ class CutoverClientsIT {
             NodeProcess node = restore(move);
             NodeProcess follower = follow(move);
             try (KubeApiServer server = new KubeApiServer(
-                    List.of(move.proxy), directory.resolve("kube"), "--etcd-compaction-interval=" + COMPACTION_SECONDS + "s")) {
+                    List.of(move.proxy),
+                    directory.resolve("kube"),
+                    "--etcd-compaction-interval=" + COMPACTION_SECONDS + "s")) {
                 server.awaitReady();
                 server.send("POST", "/api/v1/namespaces", named("shop"));
                 Future<List<String>> events = watchUntilLast(server);
@@ -74,12 +76,19 @@ class CutoverClientsIT {
                 Writes writes = writer.get(5, TimeUnit.MINUTES);
                 System.out.printf(
                         "cut-over with %d MiB: longest gap %d ms, %d writes acknowledged, %d failed%n",
-                        MEGABYTES, writes.longestGap().toMillis(), writes.acknowledged().size(), writes.failed());
+                        MEGABYTES,
+                        writes.longestGap().toMillis(),
+                        writes.acknowledged().size(),
+                        writes.failed());
 
-                List<String> stored = server.send("GET", MAPS, "").path("items").valueStream()
+                List<String> stored = server.send("GET", MAPS, "")
+                        .path("items")
+                        .valueStream()
                         .map(item -> item.at("/metadata/name").asText())
                         .toList();
-                assertThat(move.get(move.node, "--prefix /registry/configmaps/shop/ --limit 1").path("count").asInt())
+                assertThat(move.get(move.node, "--prefix /registry/configmaps/shop/ --limit 1")
+                                .path("count")
+                                .asInt())
                         .isEqualTo(stored.size());
                 server.send("POST", MAPS, named("last"));
                 assertThat(stored).isNotEmpty().containsAll(writes.acknowledged());
@@ -106,7 +115,10 @@ class CutoverClientsIT {
             NodePorts database = NodePorts.free(1).getFirst();
             String primary = "http://" + database.host() + ":" + database.http() + "/primary";
             NodeProcess patroni = move.serving(startPatroni(move, database), primary);
-            await(waiter, "the second client waits", () -> move.get(move.etcd, "--prefix job/").path("kvs").size() == 2);
+            await(
+                    waiter,
+                    "the second client waits",
+                    () -> move.get(move.etcd, "--prefix job/").path("kvs").size() == 2);
             awaitDryRun(move, follower);
             JsonNode queue = move.get(move.etcd, "--prefix job/").path("kvs");
             JsonNode leader = move.get(move.etcd, "/service/db/leader").path("kvs");
@@ -115,7 +127,9 @@ class CutoverClientsIT {
             etcd.kill();
             outlast(move, move.node, node, TTL + 2);
 
-            assertThat(move.get(move.node, "/service/db/leader").path("kvs")).hasSize(1).isEqualTo(leader);
+            assertThat(move.get(move.node, "/service/db/leader").path("kvs"))
+                    .hasSize(1)
+                    .isEqualTo(leader);
             assertThat(patroni.output()).doesNotContainIgnoringCase("demot");
             move.run("curl --fail " + primary);
             assertThat(move.get(move.node, "--prefix job/").path("kvs")).isEqualTo(queue);
@@ -133,7 +147,10 @@ class CutoverClientsIT {
             restore(move);
             NodeProcess follower = follow(move);
             NodeProcess holder = move.start(etcdctl(move.etcd, "lock job --ttl 5"));
-            await(follower, "the lock is copied", () -> move.get(move.node, "--prefix job/").has("kvs"));
+            await(
+                    follower,
+                    "the lock is copied",
+                    () -> move.get(move.node, "--prefix job/").has("kvs"));
 
             follower.kill();
             holder.kill();
@@ -141,7 +158,10 @@ class CutoverClientsIT {
 
             assertThat(move.get(move.etcd, "--prefix job/").path("kvs")).isEmpty();
             assertThat(move.get(move.node, "--prefix job/").path("kvs")).hasSize(1);
-            await(follow(move), "the expiry is copied", () -> !move.get(move.node, "--prefix job/").has("kvs"));
+            await(
+                    follow(move),
+                    "the expiry is copied",
+                    () -> !move.get(move.node, "--prefix job/").has("kvs"));
         }
     }
 
@@ -175,15 +195,24 @@ class CutoverClientsIT {
 
     /** Waits for the API server's next compaction. Its first round only notes a revision. */
     private static void awaitCompaction(Move move, NodePorts store, NodeProcess process) {
-        await(process, "the API server notes a revision", () -> move.get(store, "compact_rev_key").has("kvs"));
-        long noted = move.get(store, "compact_rev_key").at("/kvs/0/mod_revision").asLong();
-        await(process, "the API server compacts", () -> move.attempt(etcdctl(store, "get any --rev " + (noted - 1)))
-                .output()
-                .contains("has been compacted"));
+        await(
+                process,
+                "the API server notes a revision",
+                () -> move.get(store, "compact_rev_key").has("kvs"));
+        long noted =
+                move.get(store, "compact_rev_key").at("/kvs/0/mod_revision").asLong();
+        await(
+                process,
+                "the API server compacts",
+                () -> move.attempt(etcdctl(store, "get any --rev " + (noted - 1)))
+                        .output()
+                        .contains("has been compacted"));
     }
 
     private static List<String> listings(KubeApiServer server) throws IOException, InterruptedException {
-        return server.attempt("GET", "/metrics", "").body().lines()
+        return server.attempt("GET", "/metrics", "")
+                .body()
+                .lines()
                 .filter(line -> line.startsWith("apiserver_watch_cache_initializations_total"))
                 .toList();
     }
@@ -248,7 +277,8 @@ class CutoverClientsIT {
                   authentication:
                     superuser: {username: postgres, password: secret}
                     replication: {username: replicator, password: secret}
-                """.formatted(ports.host(), ports.http(), ports.grpc(), move.proxy.grpc(), TTL, directory));
+                """.formatted(
+                        ports.host(), ports.http(), ports.grpc(), move.proxy.grpc(), TTL, directory));
         return move.start(UNPRIVILEGED + "patroni patroni.yaml");
     }
 }

@@ -49,7 +49,8 @@ class EtcdHabitsIT {
                     "--quota-backend-bytes=100000",
                     "--listen-client-urls=" + url(ports.get(i).grpc()),
                     "--listen-peer-urls=" + url(ports.get(i).peer()),
-                    "--initial-cluster=m0=" + url(ports.get(0).peer()) + ",m1=" + url(ports.get(1).peer()));
+                    "--initial-cluster=m0=" + url(ports.get(0).peer()) + ",m1="
+                            + url(ports.get(1).peer()));
         }
         awaitLog("started in");
         try (GrpcClient first = new GrpcClient(ports.get(0), GrpcClient.TIMEOUT);
@@ -57,9 +58,14 @@ class EtcdHabitsIT {
             Await.until(nodes.getFirst()::output, TestCluster.PATIENCE, () -> rejectsData(first));
             List<AlarmMember> raised = alarms(first);
             assertThat(raised).hasSize(1);
-            Await.until(nodes.getLast()::output, TestCluster.PATIENCE, () -> alarms(second).equals(raised)
-                    && GrpcClient.answered(() -> at(second).status(StatusRequest.getDefaultInstance()))
-                            .getErrorsList().toString().contains("NOSPACE"));
+            Await.until(
+                    nodes.getLast()::output,
+                    TestCluster.PATIENCE,
+                    () -> alarms(second).equals(raised)
+                            && GrpcClient.answered(() -> at(second).status(StatusRequest.getDefaultInstance()))
+                                    .getErrorsList()
+                                    .toString()
+                                    .contains("NOSPACE"));
 
             AlarmRequest disarm = AlarmRequest.newBuilder()
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
@@ -89,7 +95,10 @@ class EtcdHabitsIT {
                 "--tls-ca=" + ca.certificate());
         awaitLog("started in");
         SocketFactory stranger = new TestAuthority(Files.createDirectory(directory.resolve("other")), "ca")
-                .user("app").client(ca).context().getSocketFactory();
+                .user("app")
+                .client(ca)
+                .context()
+                .getSocketFactory();
         for (int port : List.of(at.peer(), at.http(), at.grpc())) {
             send(SocketFactory.getDefault(), port);
             awaitLog("from 127.0.0.1 to port " + port + ": this port needs TLS");
@@ -105,7 +114,9 @@ class EtcdHabitsIT {
         try (Socket client = sockets.createSocket(NodePorts.HOST, port)) {
             client.setSoTimeout((int) GrpcClient.TIMEOUT.toMillis());
             client.getOutputStream().write("GET /health HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
-            assertThat(client.getInputStream().readAllBytes()).asString(US_ASCII).doesNotContain("HTTP");
+            assertThat(client.getInputStream().readAllBytes())
+                    .asString(US_ASCII)
+                    .doesNotContain("HTTP");
         } catch (IOException _) {
             // a refusal can also arrive as an alert or a reset
         }
@@ -113,7 +124,9 @@ class EtcdHabitsIT {
 
     private static boolean rejectsData(GrpcClient client) {
         try {
-            return !client.stub().put(GrpcClient.putRequest("k", ByteString.copyFrom(new byte[60_000]))).hasHeader();
+            return !client.stub()
+                    .put(GrpcClient.putRequest("k", ByteString.copyFrom(new byte[60_000])))
+                    .hasHeader();
         } catch (StatusRuntimeException failure) {
             return failure.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED;
         }
@@ -139,7 +152,10 @@ class EtcdHabitsIT {
 
     private void awaitLog(String text) {
         NodeProcess node = nodes.getLast();
-        Await.until(node::output, TestCluster.PATIENCE, () -> !node.isAlive() || node.output().contains(text));
+        Await.until(
+                node::output,
+                TestCluster.PATIENCE,
+                () -> !node.isAlive() || node.output().contains(text));
         assertThat(node.output()).contains(text);
     }
 }

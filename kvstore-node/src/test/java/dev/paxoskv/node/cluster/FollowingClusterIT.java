@@ -44,9 +44,13 @@ class FollowingClusterIT {
     @Test
     void allMembersStayClosedUntilTheCutOverAndARestoredSnapshotIsLive() throws Exception {
         Path saved = directory.resolve("copy.snapshot");
-        try (TestCluster cluster = new TestCluster(1, directory.resolve("copy")); Member second = joining(cluster.member(0))) {
-            assertThat(restore(cluster, EtcdSnapshots.in(directory), "--follow", "--bump-revision=1").errors()).contains("leave out");
-            assertThat(restore(cluster, EtcdSnapshots.in(directory), "--follow").exitCode()).isZero();
+        try (TestCluster cluster = new TestCluster(1, directory.resolve("copy"));
+                Member second = joining(cluster.member(0))) {
+            assertThat(restore(cluster, EtcdSnapshots.in(directory), "--follow", "--bump-revision=1")
+                            .errors())
+                    .contains("leave out");
+            assertThat(restore(cluster, EtcdSnapshots.in(directory), "--follow").exitCode())
+                    .isZero();
             Member first = cluster.start().member(0);
             copyARevision(first);
             first.process().kill();
@@ -54,11 +58,16 @@ class FollowingClusterIT {
             cluster.start();
             assertThat(probe(first, "/health")).isEqualTo(503);
 
-            Await.until("the node can join", TestCluster.PATIENCE, () -> second.http().status().has("name"));
-            assertThat(run(first, "member", "add", second.http().url()).exitCode()).isZero();
+            Await.until(
+                    "the node can join",
+                    TestCluster.PATIENCE,
+                    () -> second.http().status().has("name"));
+            assertThat(run(first, "member", "add", second.http().url()).exitCode())
+                    .isZero();
             cluster.awaitReady(second);
             assertStandsBy(second);
-            assertThat(run(second, "snapshot", "save", saved.toString()).exitCode()).isZero();
+            assertThat(run(second, "snapshot", "save", saved.toString()).exitCode())
+                    .isZero();
             cutOver(first, second);
         }
         try (TestCluster rehearsal = new TestCluster(1, directory.resolve("rehearsal"))) {
@@ -70,19 +79,29 @@ class FollowingClusterIT {
     }
 
     private static void copyARevision(Member member) {
-        CopiedPut.Builder put = CopiedPut.newBuilder().setKey(ByteString.copyFromUtf8("copied")).setCreateRevision(14).setVersion(1);
+        CopiedPut.Builder put = CopiedPut.newBuilder()
+                .setKey(ByteString.copyFromUtf8("copied"))
+                .setCreateRevision(14)
+                .setVersion(1);
         var request = ApplyRevisionsRequest.newBuilder()
                 .setExpectedPhase(FollowPhase.FOLLOWING)
                 .setSourceClusterId(-1)
                 .setExpectedRevision(13)
-                .addRevisions(CopiedRevision.newBuilder().addChanges(CopiedChange.newBuilder().setPut(put)))
+                .addRevisions(CopiedRevision.newBuilder()
+                        .addChanges(CopiedChange.newBuilder().setPut(put)))
                 .build();
-        var malformed = request.toBuilder().addRevisions(CopiedRevision.newBuilder().addChanges(CopiedChange.newBuilder())).build();
+        var malformed = request.toBuilder()
+                .addRevisions(CopiedRevision.newBuilder().addChanges(CopiedChange.newBuilder()))
+                .build();
         var follower = follow(member);
         assertThatThrownBy(() -> follower.apply(malformed)).hasMessageStartingWith("INVALID_ARGUMENT");
         assertThat(follower.apply(request).getRevision()).isEqualTo(14);
         assertThatThrownBy(() -> follower.apply(request)).hasMessageStartingWith("FAILED_PRECONDITION");
-        var report = FollowReport.newBuilder().setLagMillis(250).setComparedRevision(14).addObstacles("a planted one").build();
+        var report = FollowReport.newBuilder()
+                .setLagMillis(250)
+                .setComparedRevision(14)
+                .addObstacles("a planted one")
+                .build();
         assertThat(follower.report(report).getSourceAuthRevision()).isEqualTo(9);
     }
 
@@ -90,41 +109,64 @@ class FollowingClusterIT {
         assertThat(probe(member, "/readyz")).isEqualTo(503);
         assertThat(probe(member, "/health?exclude=FOLLOWING")).isEqualTo(200);
         assertThatThrownBy(() -> kv(member).put(PUT).get()).hasMessageContaining("UNAVAILABLE: this cluster follows");
-        assertThat(run(member, "diagnose").output()).asString(UTF_8).contains("250 ms", "equal at revision 14", "a planted one");
-        assertThat(member.http().text("/q/metrics").orElseThrow()).containsPattern("paxoskv_follow_lag_seconds\\S* 0.25");
+        assertThat(run(member, "diagnose").output())
+                .asString(UTF_8)
+                .contains("250 ms", "equal at revision 14", "a planted one");
+        assertThat(member.http().text("/q/metrics").orElseThrow())
+                .containsPattern("paxoskv_follow_lag_seconds\\S* 0.25");
     }
 
     private static void cutOver(Member first, Member second) throws Exception {
         var follower = follow(first);
-        var step = SetFollowStateRequest.newBuilder().setExpectedPhase(FollowPhase.FOLLOWING).setPhase(FollowPhase.SEALED);
+        var step = SetFollowStateRequest.newBuilder()
+                .setExpectedPhase(FollowPhase.FOLLOWING)
+                .setPhase(FollowPhase.SEALED);
         step.setExpectedAttempt(follower.setState(step.build()).getAttempt()).setExpectedPhase(FollowPhase.SEALED);
         assertThatThrownBy(() -> kv(second).put(PUT).get()).hasMessageContaining("UNAVAILABLE: the cut-over");
         assertThat(probe(first, "/health")).isEqualTo(503);
 
         var waiting = kv(second).put(PUT);
-        assertThat(follower.setState(step.setFinalRevision(14).build()).getFinalRevision()).isEqualTo(14);
+        assertThat(follower.setState(step.setFinalRevision(14).build()).getFinalRevision())
+                .isEqualTo(14);
         assertThat(probe(first, "/health")).isEqualTo(200);
         assertThat(waiting.isDone()).isFalse();
-        assertThat(follower.setState(step.setPhase(FollowPhase.LIVE).build()).getPhase()).isEqualTo(FollowPhase.LIVE);
+        assertThat(follower.setState(step.setPhase(FollowPhase.LIVE).build()).getPhase())
+                .isEqualTo(FollowPhase.LIVE);
         assertThat(waiting.get().getHeader().getRevision()).isEqualTo(15);
     }
 
     private Member joining(Member seed) {
         NodePorts ports = NodePorts.free(1).getFirst();
         List<String> words = new ArrayList<>(List.of(
-                "node", "--join", "--name=n2", "--data=" + directory.resolve("n2"), "--seeds=" + seed.ports().host() + ":" + seed.ports().peer()));
+                "node",
+                "--join",
+                "--name=n2",
+                "--data=" + directory.resolve("n2"),
+                "--seeds=" + seed.ports().host() + ":" + seed.ports().peer()));
         words.addAll(addresses(ports));
         return new Member(
-                1, ports, new NodeProcess(words, directory.resolve("n2.log")), new HttpNode(ports, HttpNode.TIMEOUT), new GrpcClient(ports, GrpcClient.TIMEOUT));
+                1,
+                ports,
+                new NodeProcess(words, directory.resolve("n2.log")),
+                new HttpNode(ports, HttpNode.TIMEOUT),
+                new GrpcClient(ports, GrpcClient.TIMEOUT));
     }
 
     private static List<String> addresses(NodePorts ports) {
         String host = ports.host() + ":";
-        return List.of("--peer-addr=" + host + ports.peer(), "--http-addr=" + host + ports.http(), "--grpc-addr=" + host + ports.grpc());
+        return List.of(
+                "--peer-addr=" + host + ports.peer(),
+                "--http-addr=" + host + ports.http(),
+                "--grpc-addr=" + host + ports.grpc());
     }
 
     private static CommandLineRun restore(TestCluster cluster, Path snapshot, String... options) {
-        List<String> words = new ArrayList<>(List.of("snapshot", "restore", snapshot.toString(), "--name=n1", "--data-dir=" + cluster.files().data(0)));
+        List<String> words = new ArrayList<>(List.of(
+                "snapshot",
+                "restore",
+                snapshot.toString(),
+                "--name=n1",
+                "--data-dir=" + cluster.files().data(0)));
         words.addAll(addresses(cluster.member(0).ports()));
         words.addAll(List.of(options));
         return CommandLineRun.of(words.toArray(String[]::new));
@@ -137,7 +179,10 @@ class FollowingClusterIT {
     }
 
     private static int probe(Member member, String target) throws Exception {
-        return member.http().client().send(member.http().request(target).build(), BodyHandlers.discarding()).statusCode();
+        return member.http()
+                .client()
+                .send(member.http().request(target).build(), BodyHandlers.discarding())
+                .statusCode();
     }
 
     private static FollowGrpc.FollowBlockingStub follow(Member member) {
@@ -149,10 +194,16 @@ class FollowingClusterIT {
     }
 
     private static Channel asRoot(Member member) {
-        var login = AuthenticateRequest.newBuilder().setName("root").setPassword("secret").build();
+        var login = AuthenticateRequest.newBuilder()
+                .setName("root")
+                .setPassword("secret")
+                .build();
         var auth = AuthGrpc.newBlockingStub(member.grpc().channel()).withDeadlineAfter(5, TimeUnit.MINUTES);
         Metadata headers = new Metadata();
-        headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), GrpcClient.answered(() -> auth.authenticate(login).getToken()));
-        return ClientInterceptors.intercept(member.grpc().channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
+        headers.put(
+                Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
+                GrpcClient.answered(() -> auth.authenticate(login).getToken()));
+        return ClientInterceptors.intercept(
+                member.grpc().channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 }

@@ -70,7 +70,9 @@ public final class KubeApiServer implements AutoCloseable {
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + certificate,
                 "--service-account-signing-key-file=" + key);
-        process = new NodeProcess(Stream.concat(arguments.stream(), Stream.of(flags)).toList(), directory.resolve("kube-apiserver.log"))
+        process = new NodeProcess(
+                        Stream.concat(arguments.stream(), Stream.of(flags)).toList(),
+                        directory.resolve("kube-apiserver.log"))
                 .launchedBy(Path.of(PROGRAM))
                 .start();
     }

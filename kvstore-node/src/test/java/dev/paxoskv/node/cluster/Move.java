@@ -117,8 +117,9 @@ final class Move implements AutoCloseable {
 
     /** Restores the file {@code etcd.db}, and returns the output. */
     String restore(String flags) {
-        return run("paxoskv snapshot restore etcd.db --data-dir n1 --name n1 --peer %1$s:%2$d --http %1$s:%3$d --grpc %1$s:%4$d %5$s"
-                .formatted(node.host(), node.peer(), node.http(), node.grpc(), flags));
+        return run(
+                "paxoskv snapshot restore etcd.db --data-dir n1 --name n1 --peer %1$s:%2$d --http %1$s:%3$d --grpc %1$s:%4$d %5$s"
+                        .formatted(node.host(), node.peer(), node.http(), node.grpc(), flags));
     }
 
     NodeProcess startNode() {
@@ -143,7 +144,8 @@ final class Move implements AutoCloseable {
                   timeout server 1h
                   server etcd %1$s:%4$d
                   server node %1$s:%5$d disabled
-                """.formatted(proxy.host(), proxy.peer(), proxy.grpc(), etcd.grpc(), node.grpc()));
+                """.formatted(
+                        proxy.host(), proxy.peer(), proxy.grpc(), etcd.grpc(), node.grpc()));
         script("connect", "enable server store/$1");
         script("disconnect", "disable server store/$1; shutdown sessions server store/$1");
         script("switch", "enable server store/node; disable server store/etcd; shutdown sessions server store/etcd");

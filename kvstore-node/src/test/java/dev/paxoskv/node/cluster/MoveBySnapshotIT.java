@@ -34,15 +34,23 @@ class MoveBySnapshotIT {
             long revision = move.get(move.etcd, "any").at("/header/revision").asLong();
             move.run(etcdctl(move.etcd, "snapshot save etcd.db"));
             assertThat(move.restore("")).contains("alarm CORRUPT for member 1");
-            assertThat(CommandLineRun.of("snapshot", "status", directory.resolve("etcd.db").toString()).errors())
+            assertThat(CommandLineRun.of(
+                                    "snapshot",
+                                    "status",
+                                    directory.resolve("etcd.db").toString())
+                            .errors())
                     .contains("alarm CORRUPT for member 1");
-            await(etcd, "the lease is overdue", () -> move.run(etcdctl(move.etcd, "lease timetolive -w json " + lease))
-                    .contains("\"ttl\":-"));
+            await(
+                    etcd,
+                    "the lease is overdue",
+                    () -> move.run(etcdctl(move.etcd, "lease timetolive -w json " + lease))
+                            .contains("\"ttl\":-"));
             move.run("./disconnect etcd");
             NodeProcess node = move.startNode();
             compare(move, "--at " + revision, ExitCode.OK);
             move.run("./connect node");
-            assertThat(move.get(move.etcd, "any").at("/header/revision").asLong()).isEqualTo(revision);
+            assertThat(move.get(move.etcd, "any").at("/header/revision").asLong())
+                    .isEqualTo(revision);
             etcd.kill();
             move.run(etcdctl(move.proxy, "put app/moved 1"));
             await(watcher, "the lease expires", () -> watcher.output().contains("DELETE"));
@@ -72,7 +80,11 @@ class MoveBySnapshotIT {
             move.fill("b", 10, 1_400_000);
             move.putWithLease(move.etcd, "lock", 3600);
             for (String command : List.of(
-                    "role add app", "role grant-permission app read a --prefix", "user add root:secret", "user grant-role root root", "auth enable")) {
+                    "role add app",
+                    "role grant-permission app read a --prefix",
+                    "user add root:secret",
+                    "user grant-role root root",
+                    "auth enable")) {
                 move.run(etcdctl(move.etcd, command));
             }
             move.run(etcdctl(move.etcd, "--user root:secret snapshot save etcd.db"));
@@ -85,21 +97,27 @@ class MoveBySnapshotIT {
             assertThat(compare(move, logins + " --at 113", ExitCode.CONFLICT)).contains("revision: 112");
 
             for (String command : List.of(
-                    "auth disable", "put lock leased", "lease grant 3600", "user grant-role root app", "role grant-permission app read b")) {
+                    "auth disable",
+                    "put lock leased",
+                    "lease grant 3600",
+                    "user grant-role root app",
+                    "role grant-permission app read b")) {
                 move.run(etcdctl(move.etcd, "--user root:secret " + command));
             }
             assertThat(compare(move, logins, ExitCode.CONFLICT))
                     .contains("revision: 113 in the source, 112", "authentication:", "user root:", "role app:")
                     .containsPattern("lease \\w+: only in the source");
             move.run(etcdctl(move.node, "--user root:secret put lock leased --ignore-lease"));
-            assertThat(compare(move, logins + " --at 113", ExitCode.CONFLICT)).contains("key lock: lease 0 in the source");
+            assertThat(compare(move, logins + " --at 113", ExitCode.CONFLICT))
+                    .contains("key lock: lease 0 in the source");
             compare(move, logins + " --at 112", ExitCode.OK);
 
             move.run(etcdctl(move.etcd, "compact 113"));
             assertThat(compare(move, logins + " --at 112", ExitCode.ERROR)).contains("compacted");
             etcd.kill();
             compare(move, logins, ExitCode.UNAVAILABLE);
-            assertThat(compare(move, logins + " --source " + url(move.node), ExitCode.ERROR)).contains("the same cluster");
+            assertThat(compare(move, logins + " --source " + url(move.node), ExitCode.ERROR))
+                    .contains("the same cluster");
         }
     }
 

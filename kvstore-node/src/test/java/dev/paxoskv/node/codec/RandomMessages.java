@@ -37,7 +37,9 @@ final class RandomMessages {
             case 3 -> new Message.Accept(ballot(), slot(), entry(), prefix());
             case 4 -> new Message.Accepted(ballot(), slot());
             case 5 -> new Message.Heartbeat(ballot(), prefix(), prefix(), prefix());
-            case 6 -> new Message.HeartbeatAck(ballot(), prefix(), prefix(), prefix(), prefix(), random.nextBoolean(), random.nextBoolean());
+            case 6 ->
+                new Message.HeartbeatAck(
+                        ballot(), prefix(), prefix(), prefix(), prefix(), random.nextBoolean(), random.nextBoolean());
             case 7 -> new Message.ElectionRequest(prefix());
             case 8 -> new Message.ElectionReply(prefix(), ballot(), ballot(), random.nextBoolean(), prefix());
             case 9 -> new Message.FetchChosen(slot(), count());

@@ -25,7 +25,15 @@ class FaultCheckIT {
 
     @Test
     void clientsOfFiveMembersSeeNoViolation(@TempDir Path directory) throws IOException, InterruptedException {
-        check(directory, COMMAND.toString(), "--seconds", "0", "--members", "5", "--only", "leader-killed,follower-stopped,all-killed");
+        check(
+                directory,
+                COMMAND.toString(),
+                "--seconds",
+                "0",
+                "--members",
+                "5",
+                "--only",
+                "leader-killed,follower-stopped,all-killed");
     }
 
     @Test

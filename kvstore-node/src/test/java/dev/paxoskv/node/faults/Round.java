@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  */
 final class Round {
     static final int KEYS = 6;
-    
+
     /** Further members have no writers and readers, so that the leader sends them their entries in batches. */
     private static final int MEMBERS_WITH_CLIENTS = 3;
 

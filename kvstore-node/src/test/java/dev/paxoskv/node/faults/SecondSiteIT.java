@@ -52,7 +52,8 @@ class SecondSiteIT {
                 .mapToObj(index -> new NodePorts("127.0.0." + (11 + index), free.peer(), free.http(), free.grpc()))
                 .toList();
         try (TestCluster cluster = new TestCluster(ports, directory);
-                PeerRelay _ = new PeerRelay(cluster.members(), (a, b) -> zone(a).equals(zone(b)) ? Duration.ZERO : DELAY)) {
+                PeerRelay _ =
+                        new PeerRelay(cluster.members(), (a, b) -> zone(a).equals(zone(b)) ? Duration.ZERO : DELAY)) {
             cluster.members().forEach(member -> member.process().with("PAXOSKV_MEMBER_ZONE", zone(member)));
             cluster.start();
             Member leader = cluster.awaitLeader();
@@ -96,9 +97,13 @@ class SecondSiteIT {
                 System.out.printf(Locale.ROOT, "switchover to %s: no write for %.2f s%n", zone, gap.take());
             }
             writing = false;
-            writers.forEach(each -> each.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join());
+            writers.forEach(each ->
+                    each.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join());
             long end = read(homes.getFirst()).revision();
-            Await.until("the watchers have all writes", PATIENCE, () -> logs.stream().allMatch(log -> log.revision() >= end));
+            Await.until(
+                    "the watchers have all writes",
+                    PATIENCE,
+                    () -> logs.stream().allMatch(log -> log.revision() >= end));
         } finally {
             writing = false;
             clients.shutdownNow();
@@ -124,12 +129,16 @@ class SecondSiteIT {
     private static void switchTo(TestCluster cluster, String zone) {
         Member at = cluster.member(0);
         String command = "member switchover --zone " + zone;
-        Await.until("the checks pass", PATIENCE, () -> run(at, command + " --dry-run").exitCode() == 0);
+        Await.until(
+                "the checks pass",
+                PATIENCE,
+                () -> run(at, command + " --dry-run").exitCode() == 0);
         String result = succeed(at, command);
         assertThat(succeed(at, command)).as("a repetition keeps the epoch").isEqualTo(result);
         String list = succeed(at, "member list");
         for (Member member : cluster.members()) {
-            assertThat(list).containsPattern(member.name() + " +\\w+ +" + (zone(member).equals(zone) ? "voter" : "learner"));
+            assertThat(list)
+                    .containsPattern(member.name() + " +\\w+ +" + (zone(member).equals(zone) ? "voter" : "learner"));
         }
         assertThat(zone(cluster.awaitLeader())).isEqualTo(zone);
     }
@@ -137,11 +146,15 @@ class SecondSiteIT {
     private static void loseALearner(TestCluster cluster) {
         cluster.members().getLast().process().kill();
         Pattern lag = Pattern.compile("paxoskv_learner_lag_seconds\\{learner=\"n6\",?} (\\S+)");
-        Await.until("the leader reports the lag", PATIENCE, () -> lag.matcher(
-                        cluster.awaitLeader().http().text("/q/metrics").orElse(""))
-                .results()
-                .anyMatch(found -> Double.parseDouble(found.group(1)) > 2));
-        assertThat(run(cluster.member(0), "member switchover --zone west").errors()).contains("nothing was changed", "n6");
+        Await.until(
+                "the leader reports the lag",
+                PATIENCE,
+                () -> lag.matcher(
+                                cluster.awaitLeader().http().text("/q/metrics").orElse(""))
+                        .results()
+                        .anyMatch(found -> Double.parseDouble(found.group(1)) > 2));
+        assertThat(run(cluster.member(0), "member switchover --zone west").errors())
+                .contains("nothing was changed", "n6");
     }
 
     private void loseTheVoters(TestCluster cluster) {
@@ -149,7 +162,9 @@ class SecondSiteIT {
         succeed(cluster.member(0), "put " + KEYS.getFirst() + " last");
         assertThat(read(survivor).value()).isEqualTo("last");
         String id = survivor.http().status().path("cluster_id").asText();
-        cluster.members().stream().filter(each -> each.index() != SITE && each.process().isAlive()).forEach(each -> each.process().kill());
+        cluster.members().stream()
+                .filter(each -> each.index() != SITE && each.process().isAlive())
+                .forEach(each -> each.process().kill());
         survivor.process().terminate();
         survivor.process().awaitEnd(PATIENCE);
 

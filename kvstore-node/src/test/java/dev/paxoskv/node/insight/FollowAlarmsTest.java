@@ -16,7 +16,9 @@ class FollowAlarmsTest {
     @Test
     void aFollowerMayBeSilentForAMinute() {
         assertThat(FollowAlarms.of(reported(""), 61_000)).isEmpty();
-        assertThat(FollowAlarms.of(reported(""), 61_001)).extracting(Alarm::code).containsExactly("follow_stale");
+        assertThat(FollowAlarms.of(reported(""), 61_001))
+                .extracting(Alarm::code)
+                .containsExactly("follow_stale");
         assertThat(FollowAlarms.of(FollowState.NEVER, 61_001)).isEmpty();
     }
 
@@ -24,8 +26,12 @@ class FollowAlarmsTest {
     void onlyAdministratorsLearnWhichKeyDiffers() {
         FollowState failed = reported("secret differs");
 
-        assertThat(FollowAlarms.of(failed, 1000).toString()).contains("follow_failed").doesNotContain("secret");
-        assertThat(FollowAlarms.notices(failed, 1000, false).toList().toString()).contains("12 ms", "revision 8").doesNotContain("secret");
+        assertThat(FollowAlarms.of(failed, 1000).toString())
+                .contains("follow_failed")
+                .doesNotContain("secret");
+        assertThat(FollowAlarms.notices(failed, 1000, false).toList().toString())
+                .contains("12 ms", "revision 8")
+                .doesNotContain("secret");
         assertThat(FollowAlarms.notices(failed, 1000, true).toList().toString()).contains("secret differs");
     }
 }

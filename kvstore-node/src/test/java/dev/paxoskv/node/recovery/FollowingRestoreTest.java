@@ -38,8 +38,12 @@ class FollowingRestoreTest {
         try (SingleNode node = new SingleNode(data)) {
             Deleted all = new Deleted("\0".getBytes(UTF_8), new byte[1], 0, 114);
             Operation copy = new ApplyRevisions(Phase.FOLLOWING, 0, 5, 13, List.of(), List.of(List.of(all)), List.of());
-            assertThat(node.write(new Operation.OnBehalf(Principal.ofCertificate("guest"), copy)).revision()).isEqualTo(13);
-            assertThat(node.write(new Operation.OnBehalf(Principal.ofCertificate("root"), copy)).revision()).isEqualTo(14);
+            assertThat(node.write(new Operation.OnBehalf(Principal.ofCertificate("guest"), copy))
+                            .revision())
+                    .isEqualTo(13);
+            assertThat(node.write(new Operation.OnBehalf(Principal.ofCertificate("root"), copy))
+                            .revision())
+                    .isEqualTo(14);
         }
     }
 

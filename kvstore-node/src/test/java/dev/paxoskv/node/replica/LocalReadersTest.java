@@ -1,10 +1,11 @@
 package dev.paxoskv.node.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import java.util.concurrent.TimeUnit;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 class LocalReadersTest {
     private final List<Boolean> reported = new ArrayList<>();

@@ -45,7 +45,14 @@ class AutoCompactionTest {
         storage = StorageEngines.named(StorageEngines.DEFAULT)
                 .open(directory, new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, StorageListener.NONE));
         compaction = new AutoCompaction(
-                service, () -> full, storage, Duration.ofMinutes(RETENTION_MINUTES), 0, Duration.ZERO, () -> nanoTime, () -> millis);
+                service,
+                () -> full,
+                storage,
+                Duration.ofMinutes(RETENTION_MINUTES),
+                0,
+                Duration.ZERO,
+                () -> nanoTime,
+                () -> millis);
     }
 
     @AfterEach
@@ -142,12 +149,15 @@ class AutoCompactionTest {
     @ValueSource(longs = {0, 7, 1000})
     void aCopyKeepsHalfAnHourAndAllThatEtcdHas(long compactedInEtcd) {
         service.follow();
-        service.write(new Report(millis, 0, 0, List.of(), 0, "", compactedInEtcd)).join();
+        service.write(new Report(millis, 0, 0, List.of(), 0, "", compactedInEtcd))
+                .join();
         for (long revision = 1; revision <= 57; revision++) {
             millis += 60_000;
             service.dateWrites(millis);
             Written put = new Written(new byte[1], new byte[1], 0, 2, revision);
-            service.write(new ApplyRevisions(Phase.FOLLOWING, 0, 1, revision, List.of(), List.of(List.of(put)), List.of())).join();
+            service.write(new ApplyRevisions(
+                            Phase.FOLLOWING, 0, 1, revision, List.of(), List.of(List.of(put)), List.of()))
+                    .join();
             waitMinutes(1);
         }
         long expected = Math.min(compactedInEtcd, 58 - 31);

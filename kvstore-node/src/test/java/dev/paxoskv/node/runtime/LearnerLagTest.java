@@ -28,7 +28,10 @@ class LearnerLagTest {
 
     private double lagAt(long second, long committed, long learned, boolean heard) {
         observe(lag, second, committed, learned, heard);
-        return registry.get("paxoskv.learner.lag.seconds").tag("learner", "n4").gauge().value();
+        return registry.get("paxoskv.learner.lag.seconds")
+                .tag("learner", "n4")
+                .gauge()
+                .value();
     }
 
     @Test

@@ -146,7 +146,8 @@ final class MockApiServer extends KubernetesCrudDispatcher {
         Map.Entry<AttributeSet, String> before = findResource(getKey(path));
         MockResponse response = super.handlePatch(request);
         if (before != null && findResource(getKey(path)) == null) {
-            // As a real server, return the object that has lost its last finalizer. The mock delays only responses with a body.
+            // As a real server, return the object that has lost its last finalizer. The mock delays only responses with
+            // a body.
             var _ = response.setBody(before.getValue()).setBodyDelay(lateDeletions ? 1_000 : 1, TimeUnit.MILLISECONDS);
         }
         return response;

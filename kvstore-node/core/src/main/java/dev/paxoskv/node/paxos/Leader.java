@@ -1,8 +1,5 @@
 package dev.paxoskv.node.paxos;
 
-import java.util.Set;
-
-
 import dev.paxoskv.node.paxos.message.Message.Commit;
 import dev.paxoskv.node.paxos.message.Message.Heartbeat;
 import dev.paxoskv.node.paxos.message.Message.HeartbeatAck;
@@ -15,6 +12,7 @@ import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +68,8 @@ final class Leader {
         this.phaseOne = phaseOne;
         this.reads = reads;
         this.dispatch = new Dispatch(tuning, outbox, this::isSteady, now);
-        this.replicator = new Replicator(tuning, outbox, dispatch, acceptor, learner, configurations, commands, phaseOne.ballot());
+        this.replicator = new Replicator(
+                tuning, outbox, dispatch, acceptor, learner, configurations, commands, phaseOne.ballot());
         this.progress = new ProgressTracker(tuning, outbox, learner, configurations);
         this.administration = new Administration(tuning, outbox, learner, configurations, progress, phaseOne, now);
         this.slowDisk = new SlowDiskDetector(outbox.disk(), progress);

@@ -276,7 +276,11 @@ public final class PaxosNode {
     private void onPatient(boolean patient) {
         acceptor.patient(patient);
         Ballot leader = election.leader();
-        if (!patient && !removed && !leader.equals(Ballot.ZERO) && !leader.member().equals(self) && acknowledges(leader)) {
+        if (!patient
+                && !removed
+                && !leader.equals(Ballot.ZERO)
+                && !leader.member().equals(self)
+                && acknowledges(leader)) {
             outbox.send(leader.member(), acceptor.acknowledge(leader, 0));
         }
     }

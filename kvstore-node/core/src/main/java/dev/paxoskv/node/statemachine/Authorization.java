@@ -62,7 +62,8 @@ public final class Authorization {
                     RevokeLease _,
                     AuthOperation _,
                     QuotaOperation _,
-                    ClassOperation _, FollowOperation _ -> Principal.ANONYMOUS;
+                    ClassOperation _,
+                    FollowOperation _ -> Principal.ANONYMOUS;
         };
     }
 
@@ -177,7 +178,8 @@ public final class Authorization {
             case GrantLease _ -> true;
             case RevokeLease(long id) -> writesKeysOf(user, id);
             case KeepLeases(List<Long> ids) -> ids.stream().allMatch(id -> writesKeysOf(user, id));
-            case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _, FollowOperation _ -> user.isAdministrator();
+            case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _, FollowOperation _ ->
+                user.isAdministrator();
             case OnBehalf(Principal _, Operation inner) -> permits(user, inner);
             case OpenSession _, LeaseTime _ -> false; // only nodes do this
         };

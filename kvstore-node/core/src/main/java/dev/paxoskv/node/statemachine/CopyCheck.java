@@ -59,7 +59,8 @@ final class CopyCheck {
     /** etcd can write a key more than once in a revision, and can delete it and create it again. */
     private boolean put(Written put) {
         VersionInfo before = last(put.key());
-        boolean continues = before != null && put.createRevision() == before.createRevision() && put.version() > before.version();
+        boolean continues =
+                before != null && put.createRevision() == before.createRevision() && put.version() > before.version();
         return (continues || put.createRevision() == revision)
                 && change(put.key(), new VersionInfo(revision, put.createRevision(), put.version(), put.lease(), 0));
     }
@@ -84,7 +85,8 @@ final class CopyCheck {
     private boolean deleteRange(Deleted delete) {
         KeyRange range = KeyRange.of(delete.key(), delete.rangeEnd());
         long count = deleteStored(delete, range);
-        for (Map.Entry<byte[], VersionInfo> each : named.tailMap(range.from(), true).entrySet()) {
+        for (Map.Entry<byte[], VersionInfo> each :
+                named.tailMap(range.from(), true).entrySet()) {
             if (!Keys.isBefore(each.getKey(), range.to())) {
                 break;
             }

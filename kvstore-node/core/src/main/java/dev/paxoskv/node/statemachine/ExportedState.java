@@ -22,8 +22,10 @@ public record ExportedState(
         ClassTable classes = new ClassTable();
         AuthTable auth = new AuthTable();
         LeaseTable leases = new LeaseTable();
-        byte[] withoutClasses =
-                ClassTableCodec.decode(RevisionTimesCodec.decode(FollowStateCodec.decode(tables).others()).others(), classes);
+        byte[] withoutClasses = ClassTableCodec.decode(
+                RevisionTimesCodec.decode(FollowStateCodec.decode(tables).others())
+                        .others(),
+                classes);
         byte[] others = AuthTableCodec.decode(QuotaTableCodec.decode(withoutClasses, quotas), auth);
         LeaseTableCodec.decode(others, new SessionTable(Limits.DEFAULT), leases);
         return new ExportedState(leases.all(), auth.state(), quotas.all(), classes.state());

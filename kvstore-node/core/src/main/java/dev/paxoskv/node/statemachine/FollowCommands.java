@@ -91,7 +91,8 @@ final class FollowCommands {
             return ErrorCode.COPY_DIFFERS;
         }
         Map<Long, Long> ttls = grants(copy);
-        long added = ttls.keySet().stream().filter(id -> leases.find(id) == null).count();
+        long added =
+                ttls.keySet().stream().filter(id -> leases.find(id) == null).count();
         if (leases.size() + added > LeaseTable.MAX_LEASES) {
             return ErrorCode.TOO_MANY_LEASES;
         }
@@ -126,7 +127,13 @@ final class FollowCommands {
     private void change(Change change) {
         switch (change) {
             case Written put ->
-                revisions.put(put.key(), store.info(put.key()), put.value(), put.lease(), put.createRevision(), put.version());
+                revisions.put(
+                        put.key(),
+                        store.info(put.key()),
+                        put.value(),
+                        put.lease(),
+                        put.createRevision(),
+                        put.version());
             case Deleted delete -> delete(delete);
         }
     }

@@ -18,7 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param comparedMillis when the last comparison was reported; 0 for never
  */
 public record FollowState(
-        Phase phase, long attempt, long finalRevision, long source, long authRevision, Report report, long comparedMillis) {
+        Phase phase,
+        long attempt,
+        long finalRevision,
+        long source,
+        long authRevision,
+        Report report,
+        long comparedMillis) {
     private static final Report NO_REPORT = new Report(0, 0, 0, List.of(), 0, "", 0);
 
     /** The state of a cluster that has never followed. */
@@ -60,7 +66,9 @@ public record FollowState(
 
     /** The same for revisions, whatever they contain. */
     @Nullable FollowState after(ApplyRevisions copy, long revision) {
-        boolean isExpected = copy.expected() == phase && copy.attempt() == attempt && (copy.revisions().isEmpty() || copy.expectedRevision() == revision);
+        boolean isExpected = copy.expected() == phase
+                && copy.attempt() == attempt
+                && (copy.revisions().isEmpty() || copy.expectedRevision() == revision);
         return isExpected && isCopying() && (source == 0 || source == copy.source())
                 ? new FollowState(phase, attempt, finalRevision, copy.source(), authRevision, report, comparedMillis)
                 : null;
@@ -83,7 +91,9 @@ public record FollowState(
 
     /** Returns the state of a store whose revision was raised, so that it no longer continues that of etcd. */
     public FollowState withOwnRevision() {
-        return isLive() ? this : with(new Report(report.millis(), 0, 0, List.of(), 0, "a recovery has raised the revision", 0));
+        return isLive()
+                ? this
+                : with(new Report(report.millis(), 0, 0, List.of(), 0, "a recovery has raised the revision", 0));
     }
 
     private FollowState in(Phase next, long nextAttempt, long recorded) {

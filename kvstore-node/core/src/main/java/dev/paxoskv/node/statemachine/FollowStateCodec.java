@@ -27,7 +27,9 @@ final class FollowStateCodec {
     }
 
     static byte[] encode(FollowState state, byte[] others) {
-        return state.equals(FollowState.NEVER) ? others : encode(state).putBytes(others).toBytes();
+        return state.equals(FollowState.NEVER)
+                ? others
+                : encode(state).putBytes(others).toBytes();
     }
 
     static BinaryWriter encode(FollowState state) {
@@ -61,7 +63,13 @@ final class FollowStateCodec {
             throw in.damaged("an unknown phase");
         }
         FollowState state = new FollowState(
-                PHASES.get(phase), in.getVarint(), in.getVarint(), in.getFixed(), in.getVarint(), report(in), in.getVarint());
+                PHASES.get(phase),
+                in.getVarint(),
+                in.getVarint(),
+                in.getFixed(),
+                in.getVarint(),
+                report(in),
+                in.getVarint());
         byte[] others = in.getBytes();
         in.requireEnd();
         return new Decoded(state, others);
@@ -69,7 +77,13 @@ final class FollowStateCodec {
 
     private static Report report(BinaryReader in) {
         return new Report(
-                in.getVarint(), in.getVarint(), in.getVarint(), texts(in), in.getVarint(), new String(in.getBytes(), UTF_8), in.getVarint());
+                in.getVarint(),
+                in.getVarint(),
+                in.getVarint(),
+                texts(in),
+                in.getVarint(),
+                new String(in.getBytes(), UTF_8),
+                in.getVarint());
     }
 
     private static List<String> texts(BinaryReader in) {

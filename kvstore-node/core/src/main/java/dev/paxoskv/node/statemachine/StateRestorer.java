@@ -91,7 +91,9 @@ public final class StateRestorer {
                 QuotaTableCodec.decode(ClassTableCodec.decode(dated.others(), classes), quotas), auth);
         BinaryWriter tables = QuotaTableCodec.encode(
                 quotas, AuthTableCodec.withoutTokenKeys(auth.state(), LeaseTableCodec.withoutSessions(others)));
-        return FollowStateCodec.encode(followed.state(), RevisionTimesCodec.encode(dated.times(), ClassTableCodec.encode(classes, tables)))
+        return FollowStateCodec.encode(
+                        followed.state(),
+                        RevisionTimesCodec.encode(dated.times(), ClassTableCodec.encode(classes, tables)))
                 .toBytes();
     }
 }

@@ -1,21 +1,21 @@
 package dev.paxoskv.node.paxos;
 
-import org.junit.jupiter.api.AfterEach;
-import dev.paxoskv.node.paxos.model.MemberId;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.paxoskv.node.simulation.ScriptedCluster;
-import java.util.Set;
-import java.util.stream.Stream;
-import dev.paxoskv.node.simulation.faults.Tamper;
-import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Change;
-import java.util.stream.DoubleStream;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.simulation.ScriptedCluster;
+import dev.paxoskv.node.simulation.faults.Tamper;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.DoubleSupplier;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One client on a simulated cluster that node 0 leads. Times are simulated ticks. */
 class DispatchTest {
@@ -94,12 +94,16 @@ class DispatchTest {
         start(3);
         var _ = mean(() -> read(0) + read(0) + read(0));
         assertThat(mean(() -> {
-            reached.clear();
-            var _ = read(0);
-            return reached.size();
-        })).isBetween(1.0, 1.2);
+                    reached.clear();
+                    var _ = read(0);
+                    return reached.size();
+                }))
+                .isBetween(1.0, 1.2);
         cluster.crash(reached.contains(cluster.member(1).id()) ? 1 : 2);
-        assertThat(DoubleStream.generate(() -> read(0)).limit(REQUESTS).filter(time -> time > 0.1).count())
+        assertThat(DoubleStream.generate(() -> read(0))
+                        .limit(REQUESTS)
+                        .filter(time -> time > 0.1)
+                        .count())
                 .isLessThanOrEqualTo(1);
     }
 
@@ -131,10 +135,15 @@ class DispatchTest {
     @Test
     void deathOfThePickedMemberCostsOneTickOnce() {
         start(3);
-        Set<MemberId> picked = Stream.generate(this::hurried).limit(REQUESTS).filter(each -> each.size() == 1).findFirst().orElseThrow();
+        Set<MemberId> picked = Stream.generate(this::hurried)
+                .limit(REQUESTS)
+                .filter(each -> each.size() == 1)
+                .findFirst()
+                .orElseThrow();
         cluster.crash(picked.contains(cluster.member(1).id()) ? 1 : 2);
         assertThat(put(0)).isLessThan(1.5);
-        assertThat(DoubleStream.generate(() -> put(0)).limit(REQUESTS).max().orElseThrow()).isLessThan(0.5);
+        assertThat(DoubleStream.generate(() -> put(0)).limit(REQUESTS).max().orElseThrow())
+                .isLessThan(0.5);
     }
 
     @Test

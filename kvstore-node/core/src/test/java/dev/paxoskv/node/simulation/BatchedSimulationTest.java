@@ -1,19 +1,19 @@
 package dev.paxoskv.node.simulation;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.paxoskv.node.paxos.Effect;
-import java.util.function.Function;
 import dev.paxoskv.node.paxos.Input;
-import java.util.List;
-import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.simulation.faults.Tamper;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.paxoskv.node.paxos.message.Message;
+import dev.paxoskv.node.statemachine.command.Reply;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 
 /**
  * Runs seeds in which watchers come and go, so that leaders hold messages. {@code simulation.batched.from} and
@@ -26,9 +26,13 @@ class BatchedSimulationTest {
     void everySeedHoldsWhileLeadersHoldMessages() {
         Seeds.of("simulation.batched", Tier.size(20, 100), 100).forEach(seed -> {
             Tamper.Factory watchers = (_, self) -> new Watchers(new SplittableRandom(seed ^ self.value()));
-            assertThat(Simulation.run(seed, watchers).violation()).as("seed %d", seed).isNull();
+            assertThat(Simulation.run(seed, watchers).violation())
+                    .as("seed %d", seed)
+                    .isNull();
             if (seed % 4 == 0) {
-                assertThat(PeacefulRun.run(seed, watchers).violation()).as("seed %d without faults", seed).isNull();
+                assertThat(PeacefulRun.run(seed, watchers).violation())
+                        .as("seed %d without faults", seed)
+                        .isNull();
             }
         });
         System.out.println(acceptsOfChosenSlots + " Accepts left after their slot was chosen");

@@ -117,7 +117,8 @@ public final class Network {
             case Message.Promise promise -> promise.faulty().isEmpty() ? promise : null;
             case Message.Heartbeat(Ballot ballot, long round, long chosenUpTo, long settled) ->
                 new Message.Heartbeat(ballot, round, chosenUpTo, 0);
-            case Message.HeartbeatAck ack -> new Message.HeartbeatAck(ack.ballot(), ack.round(), ack.chosenUpTo(), 0, 0);
+            case Message.HeartbeatAck ack ->
+                new Message.HeartbeatAck(ack.ballot(), ack.round(), ack.chosenUpTo(), 0, 0);
             case Message.ReadIndexRequest(long request, var acknowledged) ->
                 new Message.ReadIndexRequest(request, Ballot.ZERO);
             case Message.TimeoutNow timeout -> null;

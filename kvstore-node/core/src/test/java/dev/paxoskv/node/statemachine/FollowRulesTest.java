@@ -68,7 +68,11 @@ class FollowRulesTest {
     }
 
     private List<Object> content() {
-        return List.of(view().hash(view().revision()), view().historySize(), view().follow(), view().leases().renewals());
+        return List.of(
+                view().hash(view().revision()),
+                view().historySize(),
+                view().follow(),
+                view().leases().renewals());
     }
 
     @Test
@@ -223,7 +227,8 @@ class FollowRulesTest {
         assertThat(restarted.view().follow()).isEqualTo(view().follow());
         assertThat(restarted.stateHash()).isEqualTo(copy.machine().stateHash());
         try (CapturedState state = copy.machine().capture()) {
-            assertThat(ExportedState.of(state.sessions()).leases()).hasSize(view().leases().size());
+            assertThat(ExportedState.of(state.sessions()).leases())
+                    .hasSize(view().leases().size());
         }
     }
 }

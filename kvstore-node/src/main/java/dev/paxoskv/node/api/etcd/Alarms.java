@@ -23,7 +23,9 @@ final class Alarms {
     /** Joins what this node knows with the members that have reported a lack of space. */
     private static Stream<AlarmMember> all(NodeStatus status, List<MemberId> reported) {
         return Stream.concat(
-                Stream.concat(status.space().fullMembers().stream(), reported.stream()).distinct().map(member -> alarm(member, AlarmType.NOSPACE)),
+                Stream.concat(status.space().fullMembers().stream(), reported.stream())
+                        .distinct()
+                        .map(member -> alarm(member, AlarmType.NOSPACE)),
                 status.corruptMembers().stream().map(member -> alarm(member, AlarmType.CORRUPT)));
     }
 

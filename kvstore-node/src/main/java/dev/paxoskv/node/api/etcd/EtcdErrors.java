@@ -52,7 +52,8 @@ public final class EtcdErrors {
         return answer.exceptionallyCompose(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             return switch (cause) {
-                case StoreException rejected when rejected.failure().code().status() != ErrorCode.Status.UNAVAILABLE ->
+                case StoreException rejected
+                when rejected.failure().code().status() != ErrorCode.Status.UNAVAILABLE ->
                     throw withoutStatus(rejected.failure().code().message());
                 case LostPlaceException _ -> throw withoutStatus("mutex: session is expired");
                 case null, default -> answer;

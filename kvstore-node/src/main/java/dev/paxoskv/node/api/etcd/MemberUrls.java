@@ -31,7 +31,8 @@ final class MemberUrls {
      * @throws io.grpc.StatusRuntimeException if there is none, or if one is not a URL with host and port
      */
     static String address(List<String> urls) {
-        List<Matcher> parsed = urls.stream().map(url -> URL.matcher(url.strip())).toList();
+        List<Matcher> parsed =
+                urls.stream().map(url -> URL.matcher(url.strip())).toList();
         if (parsed.isEmpty() || !parsed.stream().allMatch(Matcher::matches)) {
             throw EtcdErrors.invalid("given member URLs are invalid");
         }

@@ -45,10 +45,19 @@ public record EtcdProbe(boolean good, boolean json, String body) {
         return switch (path) {
             case "/version" -> Optional.of(json(true, new Versions(API_VERSION, API_VERSION, API_VERSION)));
             case "/health" ->
-                Optional.of(standsBy && !local ? health(false, STANDS_BY) : health(local ? serving : status.isReady(), local || excluded.contains(NO_SPACE), status));
+                Optional.of(
+                        standsBy && !local
+                                ? health(false, STANDS_BY)
+                                : health(
+                                        local ? serving : status.isReady(),
+                                        local || excluded.contains(NO_SPACE),
+                                        status));
             case "/livez", "/livez/serializable_read" -> Optional.of(text(isLive(status), status));
             case "/readyz" ->
-                Optional.of(standsBy ? new EtcdProbe(false, false, STANDS_BY + "\n") : text(excluded.contains("linearizable_read") ? serving : status.isReady(), status));
+                Optional.of(
+                        standsBy
+                                ? new EtcdProbe(false, false, STANDS_BY + "\n")
+                                : text(excluded.contains("linearizable_read") ? serving : status.isReady(), status));
             case "/readyz/linearizable_read" -> Optional.of(text(status.isReady(), status));
             case "/readyz/serializable_read" -> Optional.of(text(serving, status));
             case "/readyz/data_corruption" -> Optional.of(text(!status.isCorrupt(), status));

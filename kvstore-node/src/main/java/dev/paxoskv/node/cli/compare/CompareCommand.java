@@ -89,7 +89,8 @@ public final class CompareCommand extends ClientCommand {
 
     private void print(long revision, long keys, List<String> differences, String ofKeys) {
         List<String> lines = new ArrayList<>(differences);
-        String compared = keys + (keys == 1 ? " key" : " keys") + (at == null ? ", and all leases, users and roles" : "");
+        String compared =
+                keys + (keys == 1 ? " key" : " keys") + (at == null ? ", and all leases, users and roles" : "");
         lines.add(
                 differences.isEmpty()
                         ? "The stores are equal at revision " + revision + ": " + compared + "."

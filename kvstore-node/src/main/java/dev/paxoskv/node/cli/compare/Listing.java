@@ -24,7 +24,8 @@ final class Listing {
 
     /** Returns the end of a range with at most this many keys. The start never moves back. */
     ByteString end(ByteString from, int keys) {
-        while (!ahead.isEmpty() && ByteString.unsignedLexicographicalComparator().compare(ahead.getFirst(), from) < 0) {
+        while (!ahead.isEmpty()
+                && ByteString.unsignedLexicographicalComparator().compare(ahead.getFirst(), from) < 0) {
             ahead.removeFirst();
         }
         if (hasMore && ahead.size() <= 1) {

@@ -64,7 +64,9 @@ public final class SourceOptions {
     private List<URI> addresses() {
         try {
             return Endpoints.parseAll(
-                    String.join(",", endpoints), () -> authorities != null || certificate != null || key != null, TERMS);
+                    String.join(",", endpoints),
+                    () -> authorities != null || certificate != null || key != null,
+                    TERMS);
         } catch (IllegalArgumentException invalid) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
         }

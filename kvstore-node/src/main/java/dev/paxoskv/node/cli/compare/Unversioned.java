@@ -24,7 +24,10 @@ import java.util.TreeSet;
  * @param users the roles of each user
  */
 record Unversioned(
-        Map<Long, Long> leases, Map<String, Set<String>> users, Map<String, Set<Permission>> roles, boolean needsLogin) {
+        Map<Long, Long> leases,
+        Map<String, Set<String>> users,
+        Map<String, Set<Permission>> roles,
+        boolean needsLogin) {
 
     static Unversioned read(Store store) {
         boolean needsLogin = store.call(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance())
@@ -36,7 +39,8 @@ record Unversioned(
         Map<Long, Long> leases = new TreeMap<>();
         var all = store.call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance());
         for (LeaseStatus lease : all.getLeasesList()) {
-            var request = LeaseTimeToLiveRequest.newBuilder().setID(lease.getID()).build();
+            var request =
+                    LeaseTimeToLiveRequest.newBuilder().setID(lease.getID()).build();
             long ttl = store.call(LeaseGrpc.getLeaseTimeToLiveMethod(), request).getGrantedTTL();
             if (ttl > 0) {
                 leases.put(lease.getID(), ttl);
@@ -50,7 +54,10 @@ record Unversioned(
         var all = store.call(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance());
         for (String name : all.getUsersList()) {
             var request = AuthUserGetRequest.newBuilder().setName(name).build();
-            users.put(name, new TreeSet<>(store.call(AuthGrpc.getUserGetMethod(), request).getRolesList()));
+            users.put(
+                    name,
+                    new TreeSet<>(
+                            store.call(AuthGrpc.getUserGetMethod(), request).getRolesList()));
         }
         return users;
     }
@@ -60,7 +67,9 @@ record Unversioned(
         var all = store.call(AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance());
         for (String name : all.getRolesList()) {
             var request = AuthRoleGetRequest.newBuilder().setRole(name).build();
-            roles.put(name, Set.copyOf(store.call(AuthGrpc.getRoleGetMethod(), request).getPermList()));
+            roles.put(
+                    name,
+                    Set.copyOf(store.call(AuthGrpc.getRoleGetMethod(), request).getPermList()));
         }
         roles.remove("root"); // it allows everything, also where nobody has added it
         return roles;

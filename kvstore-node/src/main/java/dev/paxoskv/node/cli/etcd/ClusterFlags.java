@@ -23,7 +23,11 @@ final class ClusterFlags {
 
     private ClusterFlags() {}
 
-    static void translate(FlagValues flags, Settings settings, Function<String, List<InetAddress>> resolver, Consumer<String> warnings) {
+    static void translate(
+            FlagValues flags,
+            Settings settings,
+            Function<String, List<InetAddress>> resolver,
+            Consumer<String> warnings) {
         String name = settings.set("name", flags.given("name"), "default");
         settings.set("data", flags.given("data-dir"), name + ".etcd");
         String clients = settings.set("listen-client-urls", flags.given("listen-client-urls"), "http://localhost:2379");
@@ -45,7 +49,8 @@ final class ClusterFlags {
                 .filter(address -> advertised.isEmpty() || advertised.contains(address))
                 .findFirst()
                 .or(() -> listed.stream()
-                        .filter(address -> founds && advertised.stream().anyMatch(other -> isSame(address, other, resolver)))
+                        .filter(address ->
+                                founds && advertised.stream().anyMatch(other -> isSame(address, other, resolver)))
                         .findFirst())
                 .or(() -> advertised.stream().findFirst());
         String own = settings.set("peer-addr", first, listening(flags));

@@ -83,7 +83,8 @@ final class ConfigFile {
         if (node instanceof MappingNode mapping) {
             // the obsolete key comes last, because it depends on its successor
             mapping.getValue().stream()
-                    .sorted(Comparator.comparing(entry -> scalar(entry.getKeyNode()).equalsIgnoreCase(OLD_CA)))
+                    .sorted(Comparator.comparing(
+                            entry -> scalar(entry.getKeyNode()).equalsIgnoreCase(OLD_CA)))
                     .forEach(entry -> readEntry(section, entry));
         } else if (!node.getTag().equals(Tag.NULL)) {
             throw new ConfigException("expected lines of the form \"key: value\"" + at(node));
@@ -100,8 +101,10 @@ final class ConfigFile {
         } else if (flag.isPresent()) {
             set(flag.get(), text(value), source);
         } else if (key.equals(OLD_CA) && (section.equals(CLIENTS) || section.equals(PEERS))) {
-            if (!text(value).isEmpty() && values.given(flagName(section, "trusted-ca-file")).isEmpty()) {
-                throw new ConfigException(source + " is obsolete, and protects nothing; write trusted-ca-file, or remove it");
+            if (!text(value).isEmpty()
+                    && values.given(flagName(section, "trusted-ca-file")).isEmpty()) {
+                throw new ConfigException(
+                        source + " is obsolete, and protects nothing; write trusted-ca-file, or remove it");
             }
             warnings.accept("the obsolete key " + source + " is ignored");
         } else if (!section.isEmpty() || mayBeForSecurity(key, value)) {

@@ -77,8 +77,8 @@ public final class EtcdCommand implements Callable<Integer> {
 
     private int run(FlagValues flags, boolean onlyPrints) {
         SmallRyeConfig ordinary = NodeCommand.sources().build();
-        Map<String, String> settings =
-                Translation.of(flags, name -> ordinary.getOptionalValue(name, String.class), EtcdCommand::resolve, this::warn);
+        Map<String, String> settings = Translation.of(
+                flags, name -> ordinary.getOptionalValue(name, String.class), EtcdCommand::resolve, this::warn);
         if (onlyPrints) {
             settings.forEach((name, value) -> console.out()
                     .println(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n")));

@@ -141,7 +141,10 @@ final class FlagTable {
             row(MAPPED, "host-whitelist=*", "sets `allowed-hosts`; default `*`"),
             row(MAPPED, "auth-token=simple", "`jwt` sets `login.*`, and needs `priv-key` or `pub-key`"),
             row(MAPPED, "auth-token-ttl=300", "sets `login.ttl` for `simple` tokens"),
-            row(MAPPED, "bcrypt-cost=10", "has no effect, and is rejected above 10: passwords are hashed with PBKDF2 at a fixed cost"),
+            row(
+                    MAPPED,
+                    "bcrypt-cost=10",
+                    "has no effect, and is rejected above 10: passwords are hashed with PBKDF2 at a fixed cost"),
             row(MAPPED, "cors=*", "has no effect: a node accepts no requests from web pages of other origins"),
             row(MAPPED, "client-cert-file client-key-file", "has no effect: a node is never a client of its own ports"),
             row(

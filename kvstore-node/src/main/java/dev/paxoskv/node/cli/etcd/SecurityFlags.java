@@ -35,11 +35,20 @@ final class SecurityFlags {
     /** Without these flags, a node admits nobody whom etcd would refuse. */
     private static void needless(FlagValues flags, Consumer<String> warnings) {
         if (flags.number("bcrypt-cost") > USUAL_BCRYPT_COST) {
-            throw new ConfigException("--bcrypt-cost above 10 is not supported: PBKDF2 hashes passwords at a fixed cost");
+            throw new ConfigException(
+                    "--bcrypt-cost above 10 is not supported: PBKDF2 hashes passwords at a fixed cost");
         }
-        Stream.of("bcrypt-cost", "cors", "client-cert-file", "client-key-file", "peer-client-cert-file", "peer-client-key-file")
-                .filter(name -> flags.isActive(name) || (name.equals("cors") && flags.given(name).isPresent()))
-                .forEach(name -> warnings.accept("--" + name + " " + FlagTable.find(name).orElseThrow().effect()));
+        Stream.of(
+                        "bcrypt-cost",
+                        "cors",
+                        "client-cert-file",
+                        "client-key-file",
+                        "peer-client-cert-file",
+                        "peer-client-key-file")
+                .filter(name -> flags.isActive(name)
+                        || (name.equals("cors") && flags.given(name).isPresent()))
+                .forEach(name -> warnings.accept(
+                        "--" + name + " " + FlagTable.find(name).orElseThrow().effect()));
     }
 
     private static void clients(FlagValues flags, Settings settings) {

@@ -26,7 +26,10 @@ final class Translation {
      * @throws ConfigException if a flag is rejected, or contradicts another one
      */
     static SortedMap<String, String> of(
-            FlagValues flags, Function<String, Optional<String>> ordinary, Function<String, List<InetAddress>> resolver, Consumer<String> warnings) {
+            FlagValues flags,
+            Function<String, Optional<String>> ordinary,
+            Function<String, List<InetAddress>> resolver,
+            Consumer<String> warnings) {
         Settings settings = new Settings(ordinary);
         for (Flag flag : flags.active()) {
             switch (flag.treatment()) {

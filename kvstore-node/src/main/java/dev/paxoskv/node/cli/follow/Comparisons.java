@@ -32,11 +32,13 @@ final class Comparisons {
         StoreMember ours = choose(target.store());
         source.identify(theirs, header(theirs));
         try {
-            KeyComparison.Result result = KeyComparison.run(KeyComparison.Pages.of(theirs), KeyComparison.Pages.of(ours), revision, pace);
+            KeyComparison.Result result =
+                    KeyComparison.run(KeyComparison.Pages.of(theirs), KeyComparison.Pages.of(ours), revision, pace);
             if (!result.isEqual()) {
                 source.identify(theirs, header(theirs)); // the address may lead elsewhere by now
                 throw target.giveUp(
-                        ours.address() + " differs from " + theirs.address() + " at revision " + revision, result.differences());
+                        ours.address() + " differs from " + theirs.address() + " at revision " + revision,
+                        result.differences());
             }
             log.accept("all " + result.keys() + " keys are equal at revision " + revision);
             return revision;
@@ -47,7 +49,8 @@ final class Comparisons {
     }
 
     private static ResponseHeader header(StoreMember member) {
-        RangeRequest read = RangeRequest.newBuilder().setKey(Store.ZERO).setCountOnly(true).build();
+        RangeRequest read =
+                RangeRequest.newBuilder().setKey(Store.ZERO).setCountOnly(true).build();
         return member.call(KVGrpc.getRangeMethod(), read).getHeader();
     }
 

@@ -21,8 +21,9 @@ import java.util.function.Supplier;
  * <p>Each request to a store can fail, and may still take effect at any later time.
  */
 record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
-    private static final String FINISH_OR_ABORT = "The cluster stays sealed. Either disconnect all clients from etcd and"
-            + " run 'paxoskv follow promote', or move them back and run 'paxoskv follow abort'";
+    private static final String FINISH_OR_ABORT =
+            "The cluster stays sealed. Either disconnect all clients from etcd and"
+                    + " run 'paxoskv follow promote', or move them back and run 'paxoskv follow abort'";
 
     /** The following cluster. Both requests are linearizable. */
     interface NewStore {
@@ -184,7 +185,8 @@ record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
             throw with(failure, "The cluster may still be sealed. Run 'paxoskv follow promote' until it succeeds");
         }
         if (!now.isLive()) {
-            throw conflict("another command has aborted attempt " + complete.attempt() + ". Move the clients back to etcd");
+            throw conflict(
+                    "another command has aborted attempt " + complete.attempt() + ". Move the clients back to etcd");
         }
         return now;
     }

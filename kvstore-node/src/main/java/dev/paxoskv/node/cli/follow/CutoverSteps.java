@@ -21,7 +21,8 @@ final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     private final Consumer<String> progress;
     private boolean prepared;
 
-    CutoverSteps(Obstacles obstacles, SwitchScript script, Duration maxPause, Duration timeout, Consumer<String> progress) {
+    CutoverSteps(
+            Obstacles obstacles, SwitchScript script, Duration maxPause, Duration timeout, Consumer<String> progress) {
         this.obstacles = obstacles;
         this.script = script;
         this.maxPause = maxPause;
@@ -34,7 +35,8 @@ final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     /** Also opens the watch and reads all TTLs, so that little remains to be done behind the fence. */
     @Override
     public void check(Stage following) {
-        Obstacles.warnings(obstacles.target().usableStatus()).forEach(warning -> progress.accept("warning: " + warning));
+        Obstacles.warnings(obstacles.target().usableStatus())
+                .forEach(warning -> progress.accept("warning: " + warning));
         refuse(obstacles.all());
         revisions.catchUp(following);
         revisions.disconnect();
@@ -50,7 +52,8 @@ final class CutoverSteps implements Cutover.Steps, AutoCloseable {
             // a round predicts the pause, so a longer --max-pause allows a longer one
             prepared = lag.compareTo(Obstacles.LONGEST_LAG) <= 0 || lag.compareTo(maxPause.dividedBy(3)) <= 0;
             if (!prepared && round == ROUNDS_TO_CATCH_UP) {
-                refuse(List.of("the copy stays " + lag.toMillis() + " ms behind etcd. Wait for less load, or raise --max-pause"));
+                refuse(List.of("the copy stays " + lag.toMillis()
+                        + " ms behind etcd. Wait for less load, or raise --max-pause"));
             }
         }
     }
@@ -59,7 +62,8 @@ final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     @Override
     public Stage inTime(Supplier<Stage> work) {
         Duration limit = prepared ? maxPause : maxPause.plus(timeout);
-        return TimeLimit.within(limit, "the copy was not complete within " + limit.toMillis() + " ms (--max-pause)", work);
+        return TimeLimit.within(
+                limit, "the copy was not complete within " + limit.toMillis() + " ms (--max-pause)", work);
     }
 
     @Override

@@ -29,17 +29,26 @@ final class FirstContact {
         if (status.getSourceClusterId() != 0) {
             return new Source(etcd, status.getSourceClusterId(), ownId);
         }
-        String version = etcd.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()).getVersion();
+        String version = etcd.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+                .getVersion();
         require(!TOO_OLD.matcher(version).matches(), "is etcd " + version + ", and following needs 3.5 or newer");
         Source source = new Source(etcd, etcd.header().getClusterId(), ownId);
         long revision = status.getRevision();
-        require(source.clusterId() != ownId, "has the id of this cluster. Name etcd, and never restore with its cluster id");
-        require(source.revision() >= revision, "has not reached revision " + revision + ", so the snapshot is of another etcd");
-        require(!source.hasCompacted(revision), "has compacted revision " + revision
-                + " of the snapshot. Restore a new one, and follow before etcd's next compaction");
-        require(sample(etcd, revision).equals(sample(target.store(), revision)),
+        require(
+                source.clusterId() != ownId,
+                "has the id of this cluster. Name etcd, and never restore with its cluster id");
+        require(
+                source.revision() >= revision,
+                "has not reached revision " + revision + ", so the snapshot is of another etcd");
+        require(
+                !source.hasCompacted(revision),
+                "has compacted revision " + revision
+                        + " of the snapshot. Restore a new one, and follow before etcd's next compaction");
+        require(
+                sample(etcd, revision).equals(sample(target.store(), revision)),
                 "has other keys at revision " + revision + ", so the snapshot is of another etcd");
-        target.apply(Stage.of(status), source, ApplyRevisionsRequest.newBuilder().setExpectedRevision(revision));
+        target.apply(
+                Stage.of(status), source, ApplyRevisionsRequest.newBuilder().setExpectedRevision(revision));
         return source;
     }
 
@@ -51,7 +60,8 @@ final class FirstContact {
                 .setLimit(SAMPLED_KEYS)
                 .setKeysOnly(true)
                 .build();
-        RangeResponse.Builder answer = store.call(KVGrpc.getRangeMethod(), request).toBuilder().clearHeader();
+        RangeResponse.Builder answer =
+                store.call(KVGrpc.getRangeMethod(), request).toBuilder().clearHeader();
         answer.getKvsBuilderList().forEach(KeyValue.Builder::clearLease); // without values, not every version sends it
         return answer.build();
     }

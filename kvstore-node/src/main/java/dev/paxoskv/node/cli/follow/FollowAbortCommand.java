@@ -25,12 +25,14 @@ final class FollowAbortCommand extends TargetCommand {
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout())) {
             Source source = FirstContact.with(etcd, target);
             Stage found = new Cutover(target, source, console.err()::println).abort();
-            console.out().println((found.isFollowing() ? "no attempt was open" : "aborted attempt " + found.attempt())
-                    + "; the cluster follows, and has removed its fences from etcd");
+            console.out()
+                    .println((found.isFollowing() ? "no attempt was open" : "aborted attempt " + found.attempt())
+                            + "; the cluster follows, and has removed its fences from etcd");
             if (found.isComplete()) {
                 console.err().println("warning: --switch may have run. Make sure that all clients use etcd");
             }
-            source.alarms().forEach(alarm -> console.err().println("warning: etcd still has " + Obstacles.describe(alarm)));
+            source.alarms()
+                    .forEach(alarm -> console.err().println("warning: etcd still has " + Obstacles.describe(alarm)));
             return ExitCode.OK;
         }
     }

@@ -35,8 +35,9 @@ final class FollowCutoverCommand extends TargetCommand {
     @Option(
             names = "--switch",
             paramLabel = "SCRIPT",
-            description = "A shell command that sends the clients to this cluster, and closes all their connections to etcd."
-                    + " It must be repeatable.")
+            description =
+                    "A shell command that sends the clients to this cluster, and closes all their connections to etcd."
+                            + " It must be repeatable.")
     private @Nullable String command;
 
     @Option(
@@ -65,14 +66,16 @@ final class FollowCutoverCommand extends TargetCommand {
         requireSensible("--max-pause", maxPause);
         SwitchScript script = script();
         long start = System.nanoTime();
-        Consumer<String> progress =
-                line -> console.err().println(String.format(Locale.ROOT, "%7.3fs %s", (System.nanoTime() - start) / 1e9, line));
+        Consumer<String> progress = line ->
+                console.err().println(String.format(Locale.ROOT, "%7.3fs %s", (System.nanoTime() - start) / 1e9, line));
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout());
                 RestClient client = endpoints.connect()) {
             Source source = FirstContact.with(etcd, target);
             Obstacles obstacles = new Obstacles(source, target, client);
             try (CutoverSteps steps = new CutoverSteps(obstacles, script, maxPause, endpoints.timeout(), progress)) {
-                return dryRun ? check(target.stage(), steps) : printLive(new Cutover(target, source, progress).run(steps));
+                return dryRun
+                        ? check(target.stage(), steps)
+                        : printLive(new Cutover(target, source, progress).run(steps));
             }
         }
     }
@@ -80,7 +83,8 @@ final class FollowCutoverCommand extends TargetCommand {
     private SwitchScript script() {
         requireSensible("--switch-timeout", switchTimeout);
         if (command == null && !dryRun) {
-            throw new CommandFailure(ExitCode.USAGE, "give --switch with a command that moves the clients, or --dry-run");
+            throw new CommandFailure(
+                    ExitCode.USAGE, "give --switch with a command that moves the clients, or --dry-run");
         }
         SwitchScript script = new SwitchScript(Objects.requireNonNullElse(command, "false"), switchTimeout);
         script.check();

@@ -39,7 +39,8 @@ final class FollowStatusCommand extends TargetCommand {
     }
 
     static String unfinished(Stage sealed) {
-        return "attempt " + sealed.attempt() + " is unfinished, so etcd may reject writes. Unless 'paxoskv follow cutover'"
+        return "attempt " + sealed.attempt()
+                + " is unfinished, so etcd may reject writes. Unless 'paxoskv follow cutover'"
                 + " still runs, repeat it, or run 'paxoskv follow abort'";
     }
 
@@ -76,7 +77,8 @@ final class FollowStatusCommand extends TargetCommand {
             lines.add("lag:         " + report.getLagMillis() + " ms");
         }
         if (status.getComparisonAgeMillis() >= 0) {
-            lines.add("comparison:  equal at revision " + report.getComparedRevision() + ago(status.getComparisonAgeMillis()));
+            lines.add("comparison:  equal at revision " + report.getComparedRevision()
+                    + ago(status.getComparisonAgeMillis()));
         }
         obstacles(status).forEach(obstacle -> lines.add("obstacle:    " + obstacle));
         Obstacles.warnings(status).forEach(warning -> lines.add("warning:     " + warning));

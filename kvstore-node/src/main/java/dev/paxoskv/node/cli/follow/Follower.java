@@ -141,7 +141,8 @@ final class Follower {
         sourceCompactRevision = source.compactRevision(sourceCompactRevision, revision);
         List<String> now = new ArrayList<>(obstacles.all());
         if (source.fences().stream().anyMatch(stage::hasAborted)) {
-            now.addFirst("etcd rejects writes, because an aborted cut-over has left its alarm. Run 'paxoskv follow abort'");
+            now.addFirst(
+                    "etcd rejects writes, because an aborted cut-over has left its alarm. Run 'paxoskv follow abort'");
         }
         now.stream().filter(obstacle -> !found.contains(obstacle)).forEach(tasks::info);
         found = now;

@@ -53,7 +53,10 @@ final class LeaseCopy {
             missed.addAll(ids);
             found.forEach(lease -> missed.remove(lease.getId()));
         });
-        inBatches(ended, ids -> target.apply(stage, source, ApplyRevisionsRequest.newBuilder().addAllEndedLeases(ids)));
+        inBatches(
+                ended,
+                ids -> target.apply(
+                        stage, source, ApplyRevisionsRequest.newBuilder().addAllEndedLeases(ids)));
         sent = select(theirs, id -> !missed.contains(id));
         return missed.isEmpty() && Arrays.equals(ours, theirs);
     }
@@ -65,13 +68,17 @@ final class LeaseCopy {
         }
         for (int polls = 1; !poll(sealed); polls++) {
             if (polls == 3) {
-                throw new CommandFailure(ExitCode.CONFLICT, "the leases of the fenced etcd and the cluster stay different");
+                throw new CommandFailure(
+                        ExitCode.CONFLICT, "the leases of the fenced etcd and the cluster stay different");
             }
         }
     }
 
     private static long[] list(StoreMember member) {
-        return member.call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance()).getLeasesList().stream()
+        return member
+                .call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
+                .getLeasesList()
+                .stream()
                 .mapToLong(LeaseStatus::getID)
                 .sorted()
                 .toArray();
@@ -89,7 +96,9 @@ final class LeaseCopy {
     private CopiedLease read(long id, Context limit) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
         CopiedLease.Builder lease = CopiedLease.newBuilder().setId(id);
-        limit.run(() -> lease.setTtl(source.store().call(LeaseGrpc.getLeaseTimeToLiveMethod(), request).getGrantedTTL()));
+        limit.run(() -> lease.setTtl(source.store()
+                .call(LeaseGrpc.getLeaseTimeToLiveMethod(), request)
+                .getGrantedTTL()));
         return lease.build();
     }
 

@@ -26,12 +26,14 @@ record Obstacles(Source source, Target target, RestClient client) {
 
     List<String> all() {
         List<String> found = new ArrayList<>(inEtcd());
-        target.store().call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
+        target.store()
+                .call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
                 .getAlarmsList()
                 .forEach(alarm -> found.add("the cluster has " + describe(alarm)));
         StatusReport cluster = client.send(ClusterCalls.STATUS, StatusReport.class);
         if (cluster.reachableVoters() < cluster.voters()) {
-            found.add("only " + cluster.reachableVoters() + " of the cluster's " + cluster.voters() + " voters are reachable");
+            found.add("only " + cluster.reachableVoters() + " of the cluster's " + cluster.voters()
+                    + " voters are reachable");
         }
         return found;
     }
@@ -61,7 +63,9 @@ record Obstacles(Source source, Target target, RestClient client) {
 
     static List<String> warnings(FollowStatus status) {
         Duration history = Duration.ofMillis(status.getHistoryMillis());
-        if (status.getPhase() == FollowPhase.LIVE || status.getCompactRevision() <= 1 || history.compareTo(WANTED_HISTORY) >= 0) {
+        if (status.getPhase() == FollowPhase.LIVE
+                || status.getCompactRevision() <= 1
+                || history.compareTo(WANTED_HISTORY) >= 0) {
             return List.of();
         }
         return List.of("the history is known to reach back only " + Times.span(history)

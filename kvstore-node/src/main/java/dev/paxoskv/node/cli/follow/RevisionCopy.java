@@ -88,7 +88,8 @@ final class RevisionCopy implements AutoCloseable {
             }
         }
         received = applied;
-        RevisionFeed opened = source.atCurrentMember(member -> new RevisionFeed(source, member, applied, threads, silence));
+        RevisionFeed opened =
+                source.atCurrentMember(member -> new RevisionFeed(source, member, applied, threads, silence));
         feed = opened;
         var _ = opened.next(); // the confirmation
         return opened;
@@ -105,7 +106,11 @@ final class RevisionCopy implements AutoCloseable {
         received = revision.number();
         if (received > applied) {
             try {
-                add(stage, CopiedRevision.newBuilder().addAllChanges(changes(stage, revision)).build());
+                add(
+                        stage,
+                        CopiedRevision.newBuilder()
+                                .addAllChanges(changes(stage, revision))
+                                .build());
             } catch (Target.AlreadyCopied _) {
                 applied = Math.max(applied, received);
             }
@@ -134,9 +139,12 @@ final class RevisionCopy implements AutoCloseable {
             flush(stage);
         }
         if (bytes > requestBytes) {
-            throw new CommandFailure(ExitCode.ERROR, "revision " + received + " has " + bytes
-                    + " bytes, and the cluster accepts " + requestBytes + ". Raise max-request-bytes on all nodes and"
-                    + " repeat the command, or restore a new snapshot");
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    "revision " + received + " has " + bytes
+                            + " bytes, and the cluster accepts " + requestBytes
+                            + ". Raise max-request-bytes on all nodes and"
+                            + " repeat the command, or restore a new snapshot");
         }
         batch.put(received, revision);
         batchBytes += bytes;
@@ -145,9 +153,12 @@ final class RevisionCopy implements AutoCloseable {
     private void flush(Stage stage) {
         try {
             while (batch.higherKey(applied) != null) {
-                applied = target.apply(stage, source, ApplyRevisionsRequest.newBuilder()
-                        .setExpectedRevision(applied)
-                        .addAllRevisions(batch.tailMap(applied, false).values()));
+                applied = target.apply(
+                        stage,
+                        source,
+                        ApplyRevisionsRequest.newBuilder()
+                                .setExpectedRevision(applied)
+                                .addAllRevisions(batch.tailMap(applied, false).values()));
             }
         } catch (StoreFailure failure) {
             if (!failure.says(ErrorCode.COPY_DIFFERS.message())) {

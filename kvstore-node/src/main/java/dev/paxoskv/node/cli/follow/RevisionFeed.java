@@ -58,7 +58,8 @@ final class RevisionFeed implements AutoCloseable {
     @Nullable Revision next() {
         try {
             if (ahead == null) {
-                int size = ByteBuffer.wrap(connection.next(PREFIX_BYTES).readNBytes(PREFIX_BYTES)).getInt(1);
+                int size = ByteBuffer.wrap(connection.next(PREFIX_BYTES).readNBytes(PREFIX_BYTES))
+                        .getInt(1);
                 message = CodedInputStream.newInstance(connection.next(size), Math.clamp(size, 16, 1 << 16));
                 ahead = nextEvent();
             }
@@ -77,8 +78,10 @@ final class RevisionFeed implements AutoCloseable {
             events.add(new Revision.Change(entry.getKey(), ahead.getType() == Event.EventType.PUT ? entry : null));
             room -= CHANGE_BYTES + entry.getKey().size() + entry.getValue().size();
             if (room < 0) {
-                throw new CommandFailure(ExitCode.ERROR, "revision " + number + " changes at least " + events.size()
-                        + " keys. Repeat the command with a larger heap, for example PAXOSKV_JAVA_OPTS=-Xmx2g");
+                throw new CommandFailure(
+                        ExitCode.ERROR,
+                        "revision " + number + " changes at least " + events.size()
+                                + " keys. Repeat the command with a larger heap, for example PAXOSKV_JAVA_OPTS=-Xmx2g");
             }
             ahead = nextEvent();
         }

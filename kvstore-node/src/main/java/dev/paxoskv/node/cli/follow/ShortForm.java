@@ -63,7 +63,8 @@ record ShortForm(Revision revision, Before before) {
         boolean adjacent = before.count(range.getKey(), range.getRangeEnd()) == run.size();
         long lease = !adjacent && run.size() == revision.changes().size() ? revokedLease(run) : 0;
         if (adjacent || lease != 0) {
-            result.add(CopiedChange.newBuilder().setDelete(range.setLease(lease)).build());
+            result.add(
+                    CopiedChange.newBuilder().setDelete(range.setLease(lease)).build());
         } else {
             shorten(run.subList(0, run.size() / 2), result);
             shorten(run.subList(run.size() / 2, run.size()), result);

@@ -46,9 +46,12 @@ final class Source implements Cutover.OldStore {
     /** Fails if an answer is from another cluster. */
     void identify(StoreMember member, ResponseHeader header) {
         if (header.getClusterId() != clusterId) {
-            throw new CommandFailure(ExitCode.ERROR, member.address() + " belongs to the cluster "
-                    + Long.toHexString(header.getClusterId()) + ", but the followed etcd is " + Long.toHexString(clusterId)
-                    + ". Correct --source. If etcd was rebuilt, restore a new snapshot with --follow");
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    member.address() + " belongs to the cluster "
+                            + Long.toHexString(header.getClusterId()) + ", but the followed etcd is "
+                            + Long.toHexString(clusterId)
+                            + ". Correct --source. If etcd was rebuilt, restore a new snapshot with --follow");
         }
     }
 
@@ -66,7 +69,11 @@ final class Source implements Cutover.OldStore {
     }
 
     private long read(StoreMember member, long revision) {
-        RangeRequest request = RangeRequest.newBuilder().setKey(Store.ZERO).setCountOnly(true).setRevision(revision).build();
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(Store.ZERO)
+                .setCountOnly(true)
+                .setRevision(revision)
+                .build();
         ResponseHeader header = member.call(KVGrpc.getRangeMethod(), request).getHeader();
         identify(member, header);
         return header.getRevision();
@@ -116,7 +123,10 @@ final class Source implements Cutover.OldStore {
 
     @Override
     public List<Long> fences() {
-        return alarms().stream().filter(this::isFence).map(alarm -> alarm.getMemberID() & ATTEMPT_BITS).toList();
+        return alarms().stream()
+                .filter(this::isFence)
+                .map(alarm -> alarm.getMemberID() & ATTEMPT_BITS)
+                .toList();
     }
 
     @Override

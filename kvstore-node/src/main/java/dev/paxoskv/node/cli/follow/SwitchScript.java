@@ -45,7 +45,8 @@ record SwitchScript(String command, Duration timeout) {
             List<ProcessHandle> children = process.descendants().toList();
             process.destroyForcibly();
             children.forEach(ProcessHandle::destroyForcibly);
-            throw new CommandFailure(ExitCode.ERROR, "--switch was killed after " + timeout.toMillis() + " ms (--switch-timeout)");
+            throw new CommandFailure(
+                    ExitCode.ERROR, "--switch was killed after " + timeout.toMillis() + " ms (--switch-timeout)");
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.ERROR, "cannot start a shell for --switch: " + Causes.of(e));
         } catch (InterruptedException _) {

@@ -34,8 +34,10 @@ record Target(Store store) implements Cutover.NewStore {
     FollowStatus status() {
         FollowStatus status = store.call(FollowGrpc.getStatusMethod(), FollowStatusRequest.getDefaultInstance());
         if (status.getPhase() == FollowPhase.LIVE && status.getAttempt() == 0) {
-            throw new CommandFailure(ExitCode.CONFLICT, "this cluster does not follow etcd. Check --endpoints, or create"
-                    + " one with 'paxoskv snapshot restore --follow'");
+            throw new CommandFailure(
+                    ExitCode.CONFLICT,
+                    "this cluster does not follow etcd. Check --endpoints, or create"
+                            + " one with 'paxoskv snapshot restore --follow'");
         }
         return status;
     }
@@ -43,8 +45,10 @@ record Target(Store store) implements Cutover.NewStore {
     /** The same, and fails if the copy was given up. */
     FollowStatus usableStatus() {
         FollowStatus status = status();
-        if (status.getPhase() != FollowPhase.LIVE && !status.getReport().getFailure().isEmpty()) {
-            throw new CommandFailure(ExitCode.CONFLICT, unusable(status.getReport().getFailure()));
+        if (status.getPhase() != FollowPhase.LIVE
+                && !status.getReport().getFailure().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.CONFLICT, unusable(status.getReport().getFailure()));
         }
         return status;
     }
@@ -56,7 +60,8 @@ record Target(Store store) implements Cutover.NewStore {
     /** Blocks all cut-overs for good. Everybody can read the reason, so only the details may name keys. */
     CommandFailure giveUp(String reason, List<String> details) {
         report(FollowReport.newBuilder().setFailure(reason));
-        return new CommandFailure(ExitCode.CONFLICT,
+        return new CommandFailure(
+                ExitCode.CONFLICT,
                 unusable(reason) + details.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
     }
 
@@ -72,13 +77,18 @@ record Target(Store store) implements Cutover.NewStore {
     @Override
     public Stage change(Stage expected, Stage next) {
         SetFollowStateRequest request = expected.requestFor(next);
-        return Stage.of(conditionally(FollowGrpc.getSetStateMethod(), request, now -> !Stage.of(now).equals(expected)));
+        return Stage.of(conditionally(
+                FollowGrpc.getSetStateMethod(), request, now -> !Stage.of(now).equals(expected)));
     }
 
     /** Copies while the cluster is in a stage. Returns its revision, which another follower may have raised instead. */
     long apply(Stage stage, Source source, ApplyRevisionsRequest.Builder request) {
-        request.setSourceClusterId(source.clusterId()).setExpectedPhase(stage.phase()).setExpectedAttempt(stage.attempt());
-        FollowStatus status = conditionally(FollowGrpc.getApplyMethod(), request.build(),
+        request.setSourceClusterId(source.clusterId())
+                .setExpectedPhase(stage.phase())
+                .setExpectedAttempt(stage.attempt());
+        FollowStatus status = conditionally(
+                FollowGrpc.getApplyMethod(),
+                request.build(),
                 now -> !Stage.of(now).equals(stage)
                         || (request.getRevisionsCount() > 0 && now.getRevision() > request.getExpectedRevision()));
         if (!Stage.of(status).equals(stage)) {
@@ -113,7 +123,13 @@ record Target(Store store) implements Cutover.NewStore {
         return new ShortForm.Before() {
             @Override
             public long count(ByteString from, ByteString end) {
-                return range(RangeRequest.newBuilder().setKey(from).setRangeEnd(end).setCountOnly(true), revision).getCount();
+                return range(
+                                RangeRequest.newBuilder()
+                                        .setKey(from)
+                                        .setRangeEnd(end)
+                                        .setCountOnly(true),
+                                revision)
+                        .getCount();
             }
 
             @Override
@@ -124,8 +140,12 @@ record Target(Store store) implements Cutover.NewStore {
 
             @Override
             public List<ByteString> keysOf(long lease) {
-                var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true).build();
-                List<ByteString> keys = store.call(LeaseGrpc.getLeaseTimeToLiveMethod(), request).getKeysList();
+                var request = LeaseTimeToLiveRequest.newBuilder()
+                        .setID(lease)
+                        .setKeys(true)
+                        .build();
+                List<ByteString> keys = store.call(LeaseGrpc.getLeaseTimeToLiveMethod(), request)
+                        .getKeysList();
                 if (status().getRevision() != revision) {
                     throw new AlreadyCopied(); // leases have no history
                 }

@@ -27,14 +27,16 @@ abstract class TargetCommand extends ClientCommand {
     }
 
     final int printLive(Stage live) {
-        console.out().println("the cluster is live, and continues after revision " + live.finalRevision()
-                + " of etcd. Stop etcd, and never disarm its alarm");
+        console.out()
+                .println("the cluster is live, and continues after revision " + live.finalRevision()
+                        + " of etcd. Stop etcd, and never disarm its alarm");
         return ExitCode.OK;
     }
 
     static void requireSensible(String option, Duration value) {
         if (value.toMillis() < 1 || value.compareTo(Duration.ofDays(1)) > 0) {
-            throw new CommandFailure(ExitCode.USAGE, option + " must be from 1ms to 1d; a number without a unit counts seconds");
+            throw new CommandFailure(
+                    ExitCode.USAGE, option + " must be from 1ms to 1d; a number without a unit counts seconds");
         }
     }
 }

@@ -34,6 +34,7 @@ final class TimeLimit {
     /** Shortens a wait to the current limit, if there is one. */
     static long nanosLeft(Duration wait) {
         Deadline deadline = Context.current().getDeadline();
-        return Math.min(wait.toNanos(), deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS));
+        return Math.min(
+                wait.toNanos(), deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS));
     }
 }

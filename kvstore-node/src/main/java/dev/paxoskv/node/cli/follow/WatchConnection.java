@@ -197,8 +197,11 @@ final class WatchConnection implements AutoCloseable {
         @Override
         public void channelActive(ChannelHandlerContext own) throws Http2Exception {
             ChannelHandlerContext context = own.pipeline().context(http);
-            ByteBuf message = Unpooled.buffer().writeByte(0).writeInt(request.length).writeBytes(request);
-            http.decoder().flowController().incrementWindowSize(http.connection().connectionStream(), WINDOW);
+            ByteBuf message =
+                    Unpooled.buffer().writeByte(0).writeInt(request.length).writeBytes(request);
+            http.decoder()
+                    .flowController()
+                    .incrementWindowSize(http.connection().connectionStream(), WINDOW);
             var _ = http.encoder().writeHeaders(context, STREAM, headers, 0, false, context.newPromise());
             var _ = http.encoder().writeData(context, STREAM, message, 0, false, context.newPromise());
             own.flush();
@@ -225,11 +228,19 @@ final class WatchConnection implements AutoCloseable {
         }
 
         @Override
-        public void onHeadersRead(ChannelHandlerContext context, int stream, Http2Headers headers, int dependency,
-                short weight, boolean exclusive, int padding, boolean last) {
+        public void onHeadersRead(
+                ChannelHandlerContext context,
+                int stream,
+                Http2Headers headers,
+                int dependency,
+                short weight,
+                boolean exclusive,
+                int padding,
+                boolean last) {
             if (last || !"200".contentEquals(Objects.requireNonNullElse(headers.status(), ""))) {
                 end(Status.fromCodeValue(headers.getInt("grpc-status", Status.Code.UNAVAILABLE.value()))
-                        .withDescription(headers.get("grpc-message", "the watch has ended").toString()));
+                        .withDescription(headers.get("grpc-message", "the watch has ended")
+                                .toString()));
             }
         }
 

@@ -43,7 +43,9 @@ final class Switchover {
         placements = PlacementReport.of(status).members();
         for (StatusReport.Reported member : status.members()) {
             StatusReport.Own own = member.status();
-            if (own != null && own.report().ready() && own.report().space().state().equals("ok")) {
+            if (own != null
+                    && own.report().ready()
+                    && own.report().space().state().equals("ok")) {
                 fit.add(member.memberId());
             }
         }
@@ -89,14 +91,18 @@ final class Switchover {
     private void requireSize(int least) {
         int size = voters().size();
         if (size == 0) {
-            List<String> zones =
-                    placements.values().stream().map(Placed::zone).distinct().sorted().toList();
+            List<String> zones = placements.values().stream()
+                    .map(Placed::zone)
+                    .distinct()
+                    .sorted()
+                    .toList();
             throw new CommandFailure(
                     ExitCode.NOT_FOUND,
                     "no member is in zone '" + zone + "'; the zones are " + String.join(", ", zones));
         }
         if (size < least) {
-            throw refusal("zone " + zone + " has too few members to tolerate a failure; add members there, or give --force");
+            throw refusal(
+                    "zone " + zone + " has too few members to tolerate a failure; add members there, or give --force");
         }
     }
 
@@ -144,7 +150,9 @@ final class Switchover {
     /** Leaves out reserved members that have not started. */
     private List<MemberInfo> members(Predicate<MemberInfo> wanted) {
         return cluster.members().stream()
-                .filter(member -> ClusterInfo.isVoter(member) || isFit(member) || !member.httpAddress().isEmpty())
+                .filter(member -> ClusterInfo.isVoter(member)
+                        || isFit(member)
+                        || !member.httpAddress().isEmpty())
                 .filter(wanted)
                 .sorted(Comparator.comparing(MemberInfo::name))
                 .toList();

@@ -101,12 +101,14 @@ public final class RestoreOptions {
             @Override
             public void follow(EtcdSnapshot snapshot) throws IOException {
                 if (founding.bumpOfEtcd().addedTo(0) != 0) {
-                    throw new CommandFailure(ExitCode.USAGE, "--follow keeps the revisions of etcd: leave out --bump-revision");
+                    throw new CommandFailure(
+                            ExitCode.USAGE, "--follow keeps the revisions of etcd: leave out --bump-revision");
                 }
                 RestoreResult restored = Restore.following(snapshot, founding.engine(), directory, only, cluster);
                 report(console, restored);
-                console.err().println("The cluster rejects writes until the cut-over. Start 'paxoskv follow run' as soon as"
-                        + " the node runs, before etcd compacts the revision of the snapshot.");
+                console.err()
+                        .println("The cluster rejects writes until the cut-over. Start 'paxoskv follow run' as soon as"
+                                + " the node runs, before etcd compacts the revision of the snapshot.");
             }
         };
         try {

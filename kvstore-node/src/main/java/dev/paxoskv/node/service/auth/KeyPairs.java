@@ -42,9 +42,11 @@ final class KeyPairs {
 
     private static KeyPair rsa(Path file) throws TlsException, GeneralSecurityException {
         KeyFactory keys = KeyFactory.getInstance("RSA");
-        PublicKey any = keys.generatePublic(new RSAPublicKeySpec(BigInteger.ONE.setBit(2047), RSAKeyGenParameterSpec.F4));
+        PublicKey any =
+                keys.generatePublic(new RSAPublicKeySpec(BigInteger.ONE.setBit(2047), RSAKeyGenParameterSpec.F4));
         if (Pem.key(file, any) instanceof RSAPrivateCrtKey key) {
-            return new KeyPair(keys.generatePublic(new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent())), key);
+            return new KeyPair(
+                    keys.generatePublic(new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent())), key);
         }
         throw new InvalidKeyException("it lacks the public exponent");
     }
@@ -62,7 +64,9 @@ final class KeyPairs {
         product.doPhase(at(curve.getGenerator(), curve), true);
         BigInteger x = new BigInteger(1, product.generateSecret());
         BigInteger prime = ((ECFieldFp) curve.getCurve().getField()).getP();
-        BigInteger square = x.pow(3).add(curve.getCurve().getA().multiply(x)).add(curve.getCurve().getB());
+        BigInteger square = x.pow(3)
+                .add(curve.getCurve().getA().multiply(x))
+                .add(curve.getCurve().getB());
         BigInteger y = square.modPow(prime.add(BigInteger.ONE).shiftRight(2), prime); // these primes are 3 modulo 4
 
         PublicKey first = at(new ECPoint(x, y), curve);
@@ -80,7 +84,8 @@ final class KeyPairs {
     /** Such a private key consists of the random bytes from which its pair was generated (RFC 8032). */
     private static KeyPair edwards(Path file) throws TlsException, GeneralSecurityException {
         KeyPairGenerator pairs = KeyPairGenerator.getInstance("EdDSA");
-        EdECPrivateKey key = (EdECPrivateKey) Pem.key(file, pairs.generateKeyPair().getPublic());
+        EdECPrivateKey key =
+                (EdECPrivateKey) Pem.key(file, pairs.generateKeyPair().getPublic());
         byte[] seed = key.getBytes().orElseThrow();
         pairs.initialize(key.getParams(), new SecureRandom() {
             @Override

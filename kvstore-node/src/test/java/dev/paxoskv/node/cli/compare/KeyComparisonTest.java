@@ -29,7 +29,8 @@ class KeyComparisonTest {
         source.put(entry("k", 1));
         Map<String, KeyValue.Builder> changes = Map.of(
                 "the values differ", entry("k", 2),
-                "create revision 0 in the source, 3 in this cluster", entry("k", 1).setCreateRevision(3),
+                "create revision 0 in the source, 3 in this cluster",
+                        entry("k", 1).setCreateRevision(3),
                 "mod revision 0 in the source, 3 in this cluster", entry("k", 1).setModRevision(3),
                 "version 0 in the source, 3 in this cluster", entry("k", 1).setVersion(3),
                 "lease 0 in the source, ab in this cluster", entry("k", 1).setLease(LEASE));
@@ -118,12 +119,15 @@ class KeyComparisonTest {
     }
 
     private static KeyValue.Builder entry(String key, int bytes) {
-        return KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFrom(new byte[bytes]));
+        return KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(new byte[bytes]));
     }
 
     /** Records the work that the requests would cost etcd. */
     private static final class CountingStore implements KeyComparison.Pages {
-        final NavigableMap<ByteString, KeyValue> entries = new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+        final NavigableMap<ByteString, KeyValue> entries =
+                new TreeMap<>(ByteString.unsignedLexicographicalComparator());
         int requests;
         int counted;
         int largestAnswer;
@@ -142,11 +146,14 @@ class KeyComparisonTest {
                         .build();
             }
             assertThat(request.getRevision()).isEqualTo(REVISION);
-            Collection<KeyValue> range = (end.equals(Store.ZERO) ? entries.tailMap(from) : entries.subMap(from, end)).values();
+            Collection<KeyValue> range =
+                    (end.equals(Store.ZERO) ? entries.tailMap(from) : entries.subMap(from, end)).values();
             RangeResponse answer = RangeResponse.newBuilder()
                     .addAllKvs(range.stream()
                             .limit(request.getLimit())
-                            .map(each -> request.getKeysOnly() ? each.toBuilder().clearValue().build() : each)
+                            .map(each -> request.getKeysOnly()
+                                    ? each.toBuilder().clearValue().build()
+                                    : each)
                             .toList())
                     .setMore(range.size() > request.getLimit())
                     .build();

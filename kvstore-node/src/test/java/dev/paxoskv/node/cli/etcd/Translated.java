@@ -27,7 +27,9 @@ public record Translated(Map<String, String> settings, List<String> warnings) {
                 Stream.of(line.split("\\s+")).filter(word -> !word.isEmpty()).toList();
         FlagValues flags = new Invocation(words).values(surroundings, warnings::add);
         return new Translated(
-                Translation.of(flags, name -> Optional.ofNullable(surroundings.get(name)), Translated::resolve, warnings::add), warnings);
+                Translation.of(
+                        flags, name -> Optional.ofNullable(surroundings.get(name)), Translated::resolve, warnings::add),
+                warnings);
     }
 
     private static List<InetAddress> resolve(String host) {

@@ -46,7 +46,16 @@ class CutoverIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"values", "lease", "version", "create revision", "mod revision", "only in the source", "only in this"})
+    @ValueSource(
+            strings = {
+                "values",
+                "lease",
+                "version",
+                "create revision",
+                "mod revision",
+                "only in the source",
+                "only in this"
+            })
     void plantedDifferenceBlocksTheCutover(String difference) throws IOException {
         try (FollowedEtcd stores = new FollowedEtcd(directory, false)) {
             stores.start();
@@ -67,7 +76,9 @@ class CutoverIT {
             }
             plant(stores, List.of(fourth, fifth, List.of(copied("d", 6, 1))));
 
-            assertThat(stores.cutOver(4, "true")).contains("differs from", difference).doesNotContain("fenced");
+            assertThat(stores.cutOver(4, "true"))
+                    .contains("differs from", difference)
+                    .doesNotContain("fenced");
 
             stores.etcd.write(delete("\0", "\0"));
             assertThat(stores.cutOver(4, "true")).contains("the copy is unusable");
@@ -93,7 +104,11 @@ class CutoverIT {
     }
 
     private static CopiedPut.Builder copied(String key, long created, long version) {
-        return CopiedPut.newBuilder().setKey(bytes(key)).setValue(bytes("new")).setCreateRevision(created).setVersion(version);
+        return CopiedPut.newBuilder()
+                .setKey(bytes(key))
+                .setValue(bytes("new"))
+                .setCreateRevision(created)
+                .setVersion(version);
     }
 
     private static void plant(FollowedEtcd stores, List<List<CopiedPut.Builder>> revisions) {
@@ -127,7 +142,9 @@ class CutoverIT {
                 stores.assertEqual();
                 abort(stores);
             }
-            assertThat(killed.start().awaitEnd(TestCluster.PATIENCE)).as(killed::output).isEqualTo(137);
+            assertThat(killed.start().awaitEnd(TestCluster.PATIENCE))
+                    .as(killed::output)
+                    .isEqualTo(137);
             stores.restartEtcd();
             stores.restartNode();
             assertFenced(stores);
@@ -153,15 +170,20 @@ class CutoverIT {
             stores.etcd.write(put("after", "aborts", 0));
             assertThatThrownBy(() -> cutOver(stores, TestCluster.PATIENCE, "switched", _ -> stores.expect(0, "abort")))
                     .hasMessageContaining("Move the clients back");
-            assertThat(stores.expect(1, "cutover", "--max-pause=1m", "--switch=tail -f /dev/null", "--switch-timeout=2s"))
+            assertThat(stores.expect(
+                            1, "cutover", "--max-pause=1m", "--switch=tail -f /dev/null", "--switch-timeout=2s"))
                     .contains("was killed");
             stores.expect(0, "abort");
 
             AlarmRequest.Builder full = AlarmRequest.newBuilder().setMemberID(1).setAlarm(AlarmType.NOSPACE);
-            stores.etcd.call(MaintenanceGrpc.getAlarmMethod(), full.setAction(AlarmRequest.AlarmAction.ACTIVATE).build());
+            stores.etcd.call(
+                    MaintenanceGrpc.getAlarmMethod(),
+                    full.setAction(AlarmRequest.AlarmAction.ACTIVATE).build());
             assertThat(stores.cutOver(4, "true")).contains("etcd has the alarm NOSPACE");
             assertThat(stores.expect(0, "abort")).contains("still has the alarm NOSPACE");
-            stores.etcd.call(MaintenanceGrpc.getAlarmMethod(), full.setAction(AlarmRequest.AlarmAction.DEACTIVATE).build());
+            stores.etcd.call(
+                    MaintenanceGrpc.getAlarmMethod(),
+                    full.setAction(AlarmRequest.AlarmAction.DEACTIVATE).build());
 
             cutOver(stores, TestCluster.PATIENCE, "switched", etcd -> {
                 etcd.fence(5); // late requests of earlier attempts
@@ -227,8 +249,10 @@ class CutoverIT {
 
     /** Runs a cut-over with an action after one step. etcd gets a key and two leases just before the fence. */
     private static void cutOver(FollowedEtcd stores, Duration maxPause, String step, Consumer<Source> action) {
-        var endpoints = CommandLine.populateCommand(new EndpointOptions(), stores.targetOptions().toArray(String[]::new));
-        var options = CommandLine.populateCommand(new SourceOptions(), stores.sourceOptions().toArray(String[]::new));
+        var endpoints = CommandLine.populateCommand(
+                new EndpointOptions(), stores.targetOptions().toArray(String[]::new));
+        var options = CommandLine.populateCommand(
+                new SourceOptions(), stores.sourceOptions().toArray(String[]::new));
         try (Store cluster = Store.of(endpoints);
                 Store etcd = options.connect(Console.ofProcess(), TestCluster.PATIENCE);
                 RestClient client = endpoints.connect()) {
@@ -244,8 +268,8 @@ class CutoverIT {
                 }
             };
             SwitchScript script = new SwitchScript("true", TestCluster.PATIENCE);
-            try (CutoverSteps steps =
-                    new CutoverSteps(new Obstacles(source, target, client), script, maxPause, TestCluster.PATIENCE, progress)) {
+            try (CutoverSteps steps = new CutoverSteps(
+                    new Obstacles(source, target, client), script, maxPause, TestCluster.PATIENCE, progress)) {
                 new Cutover(target, source, progress).run(steps);
             }
         }

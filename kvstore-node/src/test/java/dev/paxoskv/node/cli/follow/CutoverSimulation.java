@@ -126,8 +126,8 @@ final class CutoverSimulation {
     }
 
     private boolean apply(Stage expected, Data data) {
-        boolean accepted = (current.equals(expected) || defect == Defect.LATE_COPY_ACCEPTED)
-                && data.revision() >= copy.revision();
+        boolean accepted =
+                (current.equals(expected) || defect == Defect.LATE_COPY_ACCEPTED) && data.revision() >= copy.revision();
         copy = accepted ? data : copy;
         return accepted;
     }

@@ -44,7 +44,8 @@ class CutoverSimulationTest {
         "EARLIER_FENCES_LEFT, no store accepts writes"
     })
     void findsPlantedDefect(Defect defect, String symptom) {
-        assertThat(LongStream.range(0, 100_000).anyMatch(seed -> failure(seed, defect).contains(symptom)))
+        assertThat(LongStream.range(0, 100_000)
+                        .anyMatch(seed -> failure(seed, defect).contains(symptom)))
                 .isTrue();
     }
 

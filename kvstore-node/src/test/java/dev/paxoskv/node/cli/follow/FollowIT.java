@@ -71,10 +71,17 @@ class FollowIT {
             etcd.write(delete("b", ""));
             stores.follower.start();
             stores.awaitCopy();
-            FollowedEtcd.await(stores.follower, () -> stores.copy.leases().equals(etcd.leases())
-                    && stores.copy.call(FollowGrpc.getStatusMethod(), FollowStatusRequest.getDefaultInstance())
-                            .getReport().getSourceCompactRevision() == last
-                    && stores.run("status").exitCode() == 0);
+            FollowedEtcd.await(
+                    stores.follower,
+                    () -> stores.copy.leases().equals(etcd.leases())
+                            && stores.copy
+                                            .call(
+                                                    FollowGrpc.getStatusMethod(),
+                                                    FollowStatusRequest.getDefaultInstance())
+                                            .getReport()
+                                            .getSourceCompactRevision()
+                                    == last
+                            && stores.run("status").exitCode() == 0);
             assertIterableEquals(history, stores.copy.history(2, last));
             for (Output.Format format : Output.Format.values()) {
                 assertThat(stores.expect(0, "status", "--output=" + format)).contains("following", "lag", "compar");
@@ -83,7 +90,9 @@ class FollowIT {
             stores.cutOver(0, "test $FOLLOW_REVISION = " + (last + 1));
             stores.assertEqual();
             assertThat(stores.copy.write(put("a", "new", 0))).isEqualTo(last + 2);
-            assertThat(stores.follower.awaitEnd(TestCluster.PATIENCE)).as(stores.follower::output).isZero();
+            assertThat(stores.follower.awaitEnd(TestCluster.PATIENCE))
+                    .as(stores.follower::output)
+                    .isZero();
         }
     }
 
@@ -151,7 +160,11 @@ class FollowIT {
             other.etcd.write(put("b", "old", 0));
             other.etcd.write(put("a", "old", 0));
             String[] mistyped = {
-                "follow", "cutover", "--switch=true", other.sourceOptions().getFirst(), stores.targetOptions().getFirst()
+                "follow",
+                "cutover",
+                "--switch=true",
+                other.sourceOptions().getFirst(),
+                stores.targetOptions().getFirst()
             };
 
             assertThat(CommandLineRun.of(mistyped).errors()).contains("the snapshot is of another etcd");
@@ -160,7 +173,9 @@ class FollowIT {
             stores.expect(0, "cutover", "--dry-run", "--max-pause=1m");
             assertThat(other.etcd.write(put("c", "", 0))).isEqualTo(4);
 
-            stores.etcd.call(AuthGrpc.getRoleAddMethod(), AuthRoleAddRequest.newBuilder().setName("new").build());
+            stores.etcd.call(
+                    AuthGrpc.getRoleAddMethod(),
+                    AuthRoleAddRequest.newBuilder().setName("new").build());
             assertThat(stores.cutOver(4, "true")).contains("users, roles or authentication have changed");
             assertThat(stores.etcd.write(put("c", "", 0))).isEqualTo(4);
         }

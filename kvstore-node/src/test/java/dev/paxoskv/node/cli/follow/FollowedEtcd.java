@@ -47,7 +47,8 @@ final class FollowedEtcd implements AutoCloseable {
         assumeTrue(EtcdProcess.binary().isPresent(), "skipped: etcd is not installed");
         this.directory = directory;
         this.secure = secure;
-        etcdProcess = new NodeProcess(etcdFlags(), directory.resolve("etcd.log")).launchedBy(EtcdProcess.binary().orElseThrow());
+        etcdProcess = new NodeProcess(etcdFlags(), directory.resolve("etcd.log"))
+                .launchedBy(EtcdProcess.binary().orElseThrow());
         node = new NodeProcess(nodeFlags(), directory.resolve("node.log"));
         follower = process("follower", "run", "--compare-interval=5s");
         etcd = new StoreClient(etcdPorts.grpc(), secure);
@@ -69,31 +70,50 @@ final class FollowedEtcd implements AutoCloseable {
     private List<String> etcdFlags() {
         String peer = "http://" + address(etcdPorts.peer());
         return flags(
-                List.of("--data-dir=" + directory.resolve("etcd"), "--max-txn-ops=1000",
-                        "--listen-client-urls=" + url(etcdPorts.grpc()), "--advertise-client-urls=" + url(etcdPorts.grpc()),
-                        "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer),
-                "--cert-file=" + TestCertificates.NODE.certificate(), "--key-file=" + TestCertificates.NODE.key(),
-                "--trusted-ca-file=" + TestCertificates.NODE.authority(), "--client-cert-auth", "--auth-token-ttl=3",
+                List.of(
+                        "--data-dir=" + directory.resolve("etcd"),
+                        "--max-txn-ops=1000",
+                        "--listen-client-urls=" + url(etcdPorts.grpc()),
+                        "--advertise-client-urls=" + url(etcdPorts.grpc()),
+                        "--listen-peer-urls=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--initial-cluster=default=" + peer),
+                "--cert-file=" + TestCertificates.NODE.certificate(),
+                "--key-file=" + TestCertificates.NODE.key(),
+                "--trusted-ca-file=" + TestCertificates.NODE.authority(),
+                "--client-cert-auth",
+                "--auth-token-ttl=3",
                 "--bcrypt-cost=4");
     }
 
     private List<String> nodeFlags() {
         return flags(
-                List.of("node", "--name=n1", "--data=" + directory.resolve("n1"), "--peer-addr=" + address(nodePorts.peer()),
-                        "--http-addr=" + address(nodePorts.http()), "--grpc-addr=" + address(nodePorts.grpc())),
-                "--tls-cert=" + TestCertificates.NODE.certificate(), "--tls-key=" + TestCertificates.NODE.key(),
+                List.of(
+                        "node",
+                        "--name=n1",
+                        "--data=" + directory.resolve("n1"),
+                        "--peer-addr=" + address(nodePorts.peer()),
+                        "--http-addr=" + address(nodePorts.http()),
+                        "--grpc-addr=" + address(nodePorts.grpc())),
+                "--tls-cert=" + TestCertificates.NODE.certificate(),
+                "--tls-key=" + TestCertificates.NODE.key(),
                 "--tls-ca=" + TestCertificates.NODE.authority());
     }
 
     List<String> sourceOptions() {
-        return flags(List.of("--source=" + url(etcdPorts.grpc())),
-                "--source-cacert=" + TestCertificates.USER.authority(), "--source-cert=" + TestCertificates.USER.certificate(),
-                "--source-key=" + TestCertificates.USER.key(), "--source-user=root:secret");
+        return flags(
+                List.of("--source=" + url(etcdPorts.grpc())),
+                "--source-cacert=" + TestCertificates.USER.authority(),
+                "--source-cert=" + TestCertificates.USER.certificate(),
+                "--source-key=" + TestCertificates.USER.key(),
+                "--source-user=root:secret");
     }
 
     List<String> targetOptions() {
-        return flags(List.of("--endpoints=" + url(nodePorts.http())),
-                "--cacert=" + TestCertificates.NODE.authority(), "--user=root:secret");
+        return flags(
+                List.of("--endpoints=" + url(nodePorts.http())),
+                "--cacert=" + TestCertificates.NODE.authority(),
+                "--user=root:secret");
     }
 
     /** Starts both stores with the keys {@code a} and {@code b} of the revisions 2 and 3. */
@@ -102,8 +122,18 @@ final class FollowedEtcd implements AutoCloseable {
         etcd.write(StoreClient.put("a", "old", 0));
         etcd.write(StoreClient.put("b", "old", 0));
         if (secure) {
-            etcd.call(AuthGrpc.getUserAddMethod(), AuthUserAddRequest.newBuilder().setName("root").setPassword("secret").build());
-            etcd.call(AuthGrpc.getUserGrantRoleMethod(), AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+            etcd.call(
+                    AuthGrpc.getUserAddMethod(),
+                    AuthUserAddRequest.newBuilder()
+                            .setName("root")
+                            .setPassword("secret")
+                            .build());
+            etcd.call(
+                    AuthGrpc.getUserGrantRoleMethod(),
+                    AuthUserGrantRoleRequest.newBuilder()
+                            .setUser("root")
+                            .setRole("root")
+                            .build());
             etcd.call(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance());
         }
         Path snapshot = directory.resolve("etcd.db");
@@ -115,9 +145,16 @@ final class FollowedEtcd implements AutoCloseable {
                 parts.next().getBlob().writeTo(file);
             }
         }
-        CommandLineRun restore = CommandLineRun.of("snapshot", "restore", snapshot.toString(), "--follow", "--name=n1",
-                "--data-dir=" + directory.resolve("n1"), "--peer=" + address(nodePorts.peer()),
-                "--http=" + address(nodePorts.http()), "--grpc=" + address(nodePorts.grpc()));
+        CommandLineRun restore = CommandLineRun.of(
+                "snapshot",
+                "restore",
+                snapshot.toString(),
+                "--follow",
+                "--name=n1",
+                "--data-dir=" + directory.resolve("n1"),
+                "--peer=" + address(nodePorts.peer()),
+                "--http=" + address(nodePorts.http()),
+                "--grpc=" + address(nodePorts.grpc()));
         assertThat(restore.exitCode()).as(restore.errors()).isZero();
         restartNode();
     }
@@ -151,7 +188,11 @@ final class FollowedEtcd implements AutoCloseable {
 
     private List<String> words(String... command) {
         boolean hasSource = !Set.of("status", "promote").contains(command[0]);
-        return Stream.of(List.of("follow"), List.of(command), targetOptions(), hasSource ? sourceOptions() : List.<String>of())
+        return Stream.of(
+                        List.of("follow"),
+                        List.of(command),
+                        targetOptions(),
+                        hasSource ? sourceOptions() : List.<String>of())
                 .flatMap(List::stream)
                 .toList();
     }

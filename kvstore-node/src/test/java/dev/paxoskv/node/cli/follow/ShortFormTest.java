@@ -35,7 +35,9 @@ class ShortFormTest {
 
         @Override
         public List<ByteString> keysOf(long lease) {
-            return leases.descendingKeySet().stream().filter(key -> leaseOf(key) == lease).toList();
+            return leases.descendingKeySet().stream()
+                    .filter(key -> leaseOf(key) == lease)
+                    .toList();
         }
     }
 
@@ -45,13 +47,18 @@ class ShortFormTest {
             SplittableRandom random = new SplittableRandom(seed);
             Keys before = new Keys(new TreeMap<>(Revision.KEY_ORDER));
             random.ints(KEYS, 0, KEYS).forEach(i -> before.leases().put(key(i), random.nextLong(3)));
-            Revision revision = Revision.of(9, seed % 10 == 0 ? deletions(before.keysOf(1).reversed()) : transaction(before, random));
+            Revision revision = Revision.of(
+                    9, seed % 10 == 0 ? deletions(before.keysOf(1).reversed()) : transaction(before, random));
 
             List<CopiedChange> shortened = new ShortForm(revision, before).changes();
 
-            assertThat(shortened.stream().flatMap(change -> expand(change, before)).toList())
+            assertThat(shortened.stream()
+                            .flatMap(change -> expand(change, before))
+                            .toList())
                     .as("seed %d", seed)
-                    .isEqualTo(revision.changes().stream().map(Revision.Change::copied).toList());
+                    .isEqualTo(revision.changes().stream()
+                            .map(Revision.Change::copied)
+                            .toList());
             assertThat(revision.changes()).extracting(Revision.Change::key).doesNotHaveDuplicates();
             assertThat(shortened).hasSizeLessThanOrEqualTo(seed % 10 == 0 ? 1 : 40);
         }
@@ -64,7 +71,8 @@ class ShortFormTest {
             int first = random.nextInt(KEYS);
             if (random.nextBoolean()) {
                 present.add(key(first));
-                events.add(new Revision.Change(key(first), KeyValue.newBuilder().setVersion(i).build()));
+                events.add(new Revision.Change(
+                        key(first), KeyValue.newBuilder().setVersion(i).build()));
             } else {
                 Set<ByteString> range = present.subSet(key(first), key(first + random.nextInt(KEYS)));
                 events.addAll(deletions(range));

@@ -46,7 +46,8 @@ final class StoreClient implements AutoCloseable {
     final ManagedChannel channel;
 
     StoreClient(int port, boolean secure) {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress("127.0.0.1", port).maxInboundMessageSize(Integer.MAX_VALUE);
+        NettyChannelBuilder builder =
+                NettyChannelBuilder.forAddress("127.0.0.1", port).maxInboundMessageSize(Integer.MAX_VALUE);
         channel = (secure ? TestCertificates.ROOT.client().secure(builder) : builder.usePlaintext()).build();
     }
 
@@ -56,18 +57,24 @@ final class StoreClient implements AutoCloseable {
 
     static RequestOp put(String key, String value, long lease) {
         return RequestOp.newBuilder()
-                .setRequestPut(PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value)).setLease(lease))
+                .setRequestPut(PutRequest.newBuilder()
+                        .setKey(bytes(key))
+                        .setValue(bytes(value))
+                        .setLease(lease))
                 .build();
     }
 
     static RequestOp delete(String key, String end) {
         return RequestOp.newBuilder()
-                .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end)))
+                .setRequestDeleteRange(
+                        DeleteRangeRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end)))
                 .build();
     }
 
     static RequestOp nested(RequestOp... operations) {
-        return RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder().addAllSuccess(List.of(operations))).build();
+        return RequestOp.newBuilder()
+                .setRequestTxn(TxnRequest.newBuilder().addAllSuccess(List.of(operations)))
+                .build();
     }
 
     private static CallOptions within(Duration limit) {
@@ -79,13 +86,18 @@ final class StoreClient implements AutoCloseable {
     }
 
     long write(RequestOp... operations) {
-        return call(KVGrpc.getTxnMethod(), nested(operations).getRequestTxn()).getHeader().getRevision();
+        return call(KVGrpc.getTxnMethod(), nested(operations).getRequestTxn())
+                .getHeader()
+                .getRevision();
     }
 
     /** A sealed cluster lets a write wait. This one changes nothing if it is applied later. */
     boolean acceptsWrites() {
         try {
-            ClientCalls.blockingUnaryCall(channel, KVGrpc.getDeleteRangeMethod(), within(Duration.ofSeconds(1)),
+            ClientCalls.blockingUnaryCall(
+                    channel,
+                    KVGrpc.getDeleteRangeMethod(),
+                    within(Duration.ofSeconds(1)),
                     delete("missing", "").getRequestDeleteRange());
             return true;
         } catch (StatusRuntimeException _) {
@@ -94,19 +106,32 @@ final class StoreClient implements AutoCloseable {
     }
 
     long grant(long ttl) {
-        return call(LeaseGrpc.getLeaseGrantMethod(), LeaseGrantRequest.newBuilder().setTTL(ttl).build()).getID();
+        return call(
+                        LeaseGrpc.getLeaseGrantMethod(),
+                        LeaseGrantRequest.newBuilder().setTTL(ttl).build())
+                .getID();
     }
 
     void revoke(long lease) {
-        call(LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.newBuilder().setID(lease).build());
+        call(
+                LeaseGrpc.getLeaseRevokeMethod(),
+                LeaseRevokeRequest.newBuilder().setID(lease).build());
     }
 
     void compact(long revision) {
-        call(KVGrpc.getCompactMethod(), CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+        call(
+                KVGrpc.getCompactMethod(),
+                CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(true)
+                        .build());
     }
 
     ResponseHeader header() {
-        return call(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(bytes("missing")).build()).getHeader();
+        return call(
+                        KVGrpc.getRangeMethod(),
+                        RangeRequest.newBuilder().setKey(bytes("missing")).build())
+                .getHeader();
     }
 
     long revision() {
@@ -124,14 +149,20 @@ final class StoreClient implements AutoCloseable {
     }
 
     List<KeyValue> keys() {
-        return call(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(bytes("\0")).setRangeEnd(bytes("\0")).build())
+        return call(
+                        KVGrpc.getRangeMethod(),
+                        RangeRequest.newBuilder()
+                                .setKey(bytes("\0"))
+                                .setRangeEnd(bytes("\0"))
+                                .build())
                 .getKvsList();
     }
 
     /** Returns the granted TTL of each lease. */
     Map<Long, Long> leases() {
         return call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance()).getLeasesList().stream()
-                .map(lease -> call(LeaseGrpc.getLeaseTimeToLiveMethod(),
+                .map(lease -> call(
+                        LeaseGrpc.getLeaseTimeToLiveMethod(),
                         LeaseTimeToLiveRequest.newBuilder().setID(lease.getID()).build()))
                 .collect(Collectors.toMap(LeaseTimeToLiveResponse::getID, LeaseTimeToLiveResponse::getGrantedTTL));
     }
@@ -141,27 +172,37 @@ final class StoreClient implements AutoCloseable {
         Map<List<Object>, Event> events = new LinkedHashMap<>();
         CompletableFuture<List<Event>> all = new CompletableFuture<>();
         var watch = channel.newCall(WatchGrpc.getWatchMethod(), within(TestCluster.PATIENCE));
-        watch.start(new ClientCall.Listener<>() {
-            @Override
-            public void onMessage(WatchResponse message) {
-                for (Event event : message.getEventsList()) {
-                    List<Object> change = List.of(event.getKv().getModRevision(), event.getKv().getKey());
-                    events.remove(change);
-                    events.put(change, event);
-                }
-                if (message.getEventsList().stream().anyMatch(event -> event.getKv().getModRevision() == last)) {
-                    all.complete(events.values().stream().filter(event -> event.getKv().getModRevision() <= last).toList());
-                }
-            }
+        watch.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(WatchResponse message) {
+                        for (Event event : message.getEventsList()) {
+                            List<Object> change = List.of(
+                                    event.getKv().getModRevision(),
+                                    event.getKv().getKey());
+                            events.remove(change);
+                            events.put(change, event);
+                        }
+                        if (message.getEventsList().stream()
+                                .anyMatch(event -> event.getKv().getModRevision() == last)) {
+                            all.complete(events.values().stream()
+                                    .filter(event -> event.getKv().getModRevision() <= last)
+                                    .toList());
+                        }
+                    }
 
-            @Override
-            public void onClose(Status status, Metadata trailers) {
-                all.completeExceptionally(status.asException());
-            }
-        }, new Metadata());
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        all.completeExceptionally(status.asException());
+                    }
+                },
+                new Metadata());
         watch.request(Integer.MAX_VALUE);
         watch.sendMessage(WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes("\0")).setRangeEnd(bytes("\0")).setStartRevision(first))
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(bytes("\0"))
+                        .setRangeEnd(bytes("\0"))
+                        .setStartRevision(first))
                 .build());
         try {
             return all.join();

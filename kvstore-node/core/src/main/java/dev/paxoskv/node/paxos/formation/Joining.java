@@ -95,8 +95,9 @@ final class Joining {
         if (!listed.get().name().equals(plan.name())) {
             return new FormationStatus(Phase.MISMATCH, otherName(cluster, listed.get()));
         }
-        boolean forgetful = (listed.get().role() == Member.Role.VOTER || listed.get().demoted())
-                && genesis.configuration().member(self).isEmpty();
+        boolean forgetful =
+                (listed.get().role() == Member.Role.VOTER || listed.get().demoted())
+                        && genesis.configuration().member(self).isEmpty();
         return forgetful
                 ? new FormationStatus(
                         Phase.REJECTED, rejected(cluster, listed.get().id()))

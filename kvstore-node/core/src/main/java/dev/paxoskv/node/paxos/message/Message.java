@@ -104,7 +104,14 @@ public sealed interface Message {
      * @param loading whether the sender is loading its state, and cannot lead
      * @param patient whether entries may reach the sender a tick late
      */
-    record HeartbeatAck(Ballot ballot, long round, long chosenUpTo, long durableUpTo, long writeMicros, boolean loading, boolean patient)
+    record HeartbeatAck(
+            Ballot ballot,
+            long round,
+            long chosenUpTo,
+            long durableUpTo,
+            long writeMicros,
+            boolean loading,
+            boolean patient)
             implements Message {
         /** Creates the response of a member that can lead. */
         public HeartbeatAck(Ballot ballot, long round, long chosenUpTo, long durableUpTo, long writeMicros) {

@@ -221,7 +221,9 @@ public final class Standing {
     public Verdict verdict() {
         List<MemberId> differing = comparison.differing();
         Exclusion exclusion = exclusion(differing);
-        return exclusion == null && differing.isEmpty() && !copying ? Verdict.IN : new Verdict(exclusion, differing, copying);
+        return exclusion == null && differing.isEmpty() && !copying
+                ? Verdict.IN
+                : new Verdict(exclusion, differing, copying);
     }
 
     /** Of several causes, the first one has the right advice. For example, a copy must not advise to replace its original. */

@@ -88,7 +88,8 @@ public enum ErrorCode {
     USER_WITHOUT_PASSWORD(Status.UNKNOWN, "auth: authentication failed, password was given for no password user"),
     INVALID_TOKEN(Status.UNAUTHENTICATED, "etcdserver: invalid auth token"),
     PERMISSION_DENIED(Status.PERMISSION_DENIED, "etcdserver: permission denied"),
-    FOLLOWING(Status.UNAVAILABLE, "this cluster follows an etcd, so nothing was done: write to etcd until the cut-over"),
+    FOLLOWING(
+            Status.UNAVAILABLE, "this cluster follows an etcd, so nothing was done: write to etcd until the cut-over"),
     SEALED(Status.UNAVAILABLE, "the cut-over from etcd is not finished, so nothing was done: retry"),
     NOT_FOLLOWING(Status.FAILED_PRECONDITION, "this cluster is live, and follows no etcd"),
     FOLLOW_CONFLICT(Status.FAILED_PRECONDITION, "the state of following does not allow this: read the status"),

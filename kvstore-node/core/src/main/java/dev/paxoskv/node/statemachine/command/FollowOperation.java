@@ -105,7 +105,8 @@ public sealed interface FollowOperation extends Operation {
 
         /** Shortens the texts, because the state keeps them, and removes what a terminal would obey. */
         public Report {
-            obstacles = obstacles.stream().limit(MAX_OBSTACLES).map(Report::plain).toList();
+            obstacles =
+                    obstacles.stream().limit(MAX_OBSTACLES).map(Report::plain).toList();
             failure = plain(failure);
         }
 

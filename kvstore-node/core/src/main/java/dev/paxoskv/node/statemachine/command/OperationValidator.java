@@ -71,7 +71,11 @@ public final class OperationValidator {
             case RemoveClass(String name) -> isShort(name) ? null : ErrorCode.CLASS_NOT_FOUND;
             case ApplyRevisions copy -> checkCopy(copy, limits);
             case Report report ->
-                malformedIf((report.sourceRevision() | report.lagMillis() | report.comparedRevision() | report.sourceCompacted()) < 0);
+                malformedIf((report.sourceRevision()
+                                | report.lagMillis()
+                                | report.comparedRevision()
+                                | report.sourceCompacted())
+                        < 0);
             case Compact _, OpenSession _, LeaseOperation _, SetFollowState _ -> null;
         };
     }
@@ -132,8 +136,13 @@ public final class OperationValidator {
         for (Change change : copy.changes()) {
             ErrorCode error = switch (change) {
                 case Written put ->
-                    checkSizes(malformedIf(put.key().length == 0 || put.version() < 1 || put.createRevision() < 1), put.key(), put.value(), limits);
-                case Deleted delete -> malformedIf(delete.key().length == 0 || (delete.isRange() && delete.count() < 1));
+                    checkSizes(
+                            malformedIf(put.key().length == 0 || put.version() < 1 || put.createRevision() < 1),
+                            put.key(),
+                            put.value(),
+                            limits);
+                case Deleted delete ->
+                    malformedIf(delete.key().length == 0 || (delete.isRange() && delete.count() < 1));
             };
             if (error != null) {
                 return error;
@@ -141,7 +150,8 @@ public final class OperationValidator {
         }
         return malformedIf(copy.source() == 0
                 || copy.revisions().stream().anyMatch(List::isEmpty)
-                || copy.leases().stream().anyMatch(lease -> lease.id() == 0 || lease.ttl() < 0 || lease.ttl() > MAX_TTL));
+                || copy.leases().stream()
+                        .anyMatch(lease -> lease.id() == 0 || lease.ttl() < 0 || lease.ttl() > MAX_TTL));
     }
 
     private static @Nullable ErrorCode malformedIf(boolean wrong) {

@@ -31,8 +31,14 @@ public final class ReplySize {
             case TxnReply txn -> REPLY_BYTES + ofAll(txn.responses());
             case LeaseReply lease ->
                 REPLY_BYTES + (long) Long.BYTES * lease.ttls().size();
-            case CompactReply _, AuthReply _, QuotaReply _, ClassReply _, FollowReply _, TokenReply _, SessionReply _, Failure _ ->
-                REPLY_BYTES;
+            case CompactReply _,
+                    AuthReply _,
+                    QuotaReply _,
+                    ClassReply _,
+                    FollowReply _,
+                    TokenReply _,
+                    SessionReply _,
+                    Failure _ -> REPLY_BYTES;
         };
     }
 

@@ -148,7 +148,8 @@ class JoiningTest {
     @Test
     void aDemotedMemberKeepsItsDirectoryAndAsksForNothing() {
         Member listed = demoted().ofDirectory(SELF).orElseThrow();
-        assertThat(claimedBy(SELF).ofDirectory(SELF).orElseThrow().awaitsPromotion()).isTrue();
+        assertThat(claimedBy(SELF).ofDirectory(SELF).orElseThrow().awaitsPromotion())
+                .isTrue();
         assertThat(Publication.of(listed).next(listed, Member.DEMOTION_LEVEL)).isEmpty();
     }
 
