@@ -209,8 +209,7 @@ public final class Overview {
     CompletableFuture<List<MemberId>> withoutSpace() {
         return sharedStatus()
                 .thenApply(all -> all.members().stream()
-                        .filter(each -> each.status() instanceof MemberStatus own
-                                && !own.space().state().equals("ok"))
+                        .filter(each -> each.status() != null && !each.status().space().state().equals("ok"))
                         .map(each -> each.member().id())
                         .toList());
     }
