@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * <p>Each request to a store can fail, and may still take effect at any later time.
  */
 record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
+    private static final String GO_BACK = "Move the clients back, and run 'paxoskv follow abort'";
     private static final String FINISH_OR_ABORT =
             "The cluster stays sealed. Either disconnect all clients from etcd and"
                     + " run 'paxoskv follow promote', or move them back and run 'paxoskv follow abort'";
@@ -53,6 +54,9 @@ record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
         /** Runs the work, and fails if it would keep the clients waiting for too long. */
         Stage inTime(Supplier<Stage> work);
 
+        /** Asks etcd a question, and fails unless it answers at once. */
+        boolean briefly(Supplier<Boolean> question);
+
         /** Copies the rest of the fenced etcd while the cluster is in this stage, and returns the last revision. */
         long copyRest(Stage sealed);
 
@@ -81,9 +85,20 @@ record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
         } catch (CommandFailure | StoreFailure failure) {
             throw with(failure, FINISH_OR_ABORT);
         }
+        if (isKnownToBeOpen(complete, steps)) {
+            throw with(disarmed(complete), GO_BACK);
+        }
         progress.accept("switched the clients");
-        // etcd is not asked again, because the switch may have killed it, or given its address to the cluster
         return goLive(cluster, complete);
+    }
+
+    /** etcd need not answer, because the switch may have killed it, or given its address to the cluster. */
+    private boolean isKnownToBeOpen(Stage complete, Steps steps) {
+        try {
+            return !steps.briefly(() -> isFenced(complete));
+        } catch (CommandFailure | StoreFailure _) {
+            return false;
+        }
     }
 
     private Stage resume(Stage complete, Steps steps) {
@@ -92,7 +107,7 @@ record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
             return complete;
         } catch (CommandFailure | StoreFailure failure) {
             boolean changed = failure instanceof CommandFailure found && found.exitCode() == ExitCode.CONFLICT;
-            throw with(failure, changed ? "Move the clients back, and run 'paxoskv follow abort'" : FINISH_OR_ABORT);
+            throw with(failure, changed ? GO_BACK : FINISH_OR_ABORT);
         }
     }
 
@@ -132,11 +147,19 @@ record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
 
     /** Fails unless etcd is fenced at the final revision. */
     private void verify(Stage complete, Steps steps) {
-        if (!etcd.fences().contains(complete.attempt()) || etcd.revision() != complete.finalRevision()) {
-            throw conflict("somebody has disarmed the alarm that fenced etcd at revision " + complete.finalRevision()
-                    + ", so this attempt must not be promoted");
+        if (!isFenced(complete)) {
+            throw disarmed(complete);
         }
         steps.recheck();
+    }
+
+    private boolean isFenced(Stage complete) {
+        return etcd.fences().contains(complete.attempt()) && etcd.revision() == complete.finalRevision();
+    }
+
+    private static CommandFailure disarmed(Stage complete) {
+        return conflict("somebody has disarmed the alarm that fenced etcd at revision " + complete.finalRevision()
+                + ", so this attempt must not be promoted");
     }
 
     /** Ends the current attempt, if there is one, and lets etcd accept writes. Returns the stage that it found. */

@@ -37,6 +37,7 @@ final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     public void check(Stage following) {
         Obstacles.warnings(obstacles.target().usableStatus())
                 .forEach(warning -> progress.accept("warning: " + warning));
+        obstacles.source().requireRoot();
         refuse(obstacles.all());
         revisions.catchUp(following);
         revisions.disconnect();
@@ -64,6 +65,12 @@ final class CutoverSteps implements Cutover.Steps, AutoCloseable {
         Duration limit = prepared ? maxPause : maxPause.plus(timeout);
         return TimeLimit.within(
                 limit, "the copy was not complete within " + limit.toMillis() + " ms (--max-pause)", work);
+    }
+
+    /** A silent etcd prolongs the pause by this limit. */
+    @Override
+    public boolean briefly(Supplier<Boolean> question) {
+        return TimeLimit.within(maxPause.dividedBy(10), "etcd does not answer", question);
     }
 
     @Override

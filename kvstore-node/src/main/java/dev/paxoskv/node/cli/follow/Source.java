@@ -4,6 +4,8 @@ import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.AlarmResponse;
 import dev.paxoskv.etcd.AlarmType;
+import dev.paxoskv.etcd.AuthGrpc;
+import dev.paxoskv.etcd.AuthUserListRequest;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.RangeRequest;
@@ -107,6 +109,11 @@ final class Source implements Cutover.OldStore {
             }
         }
         return kept;
+    }
+
+    /** The fence needs the role root, whereas the permission to read all keys is enough to copy them. */
+    void requireRoot() {
+        var _ = store.call(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance());
     }
 
     List<AlarmMember> alarms() {

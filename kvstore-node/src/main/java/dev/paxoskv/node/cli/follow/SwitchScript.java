@@ -33,18 +33,34 @@ record SwitchScript(String command, Duration timeout) {
         }
     }
 
+    /** A script that outlives an interrupted command could move the clients after an abort. */
+    private static void killAtExit(Process process) {
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> kill(process)));
+        } catch (IllegalStateException exiting) {
+            kill(process);
+        }
+    }
+
+    private static void kill(Process process) {
+        if (process.isAlive()) {
+            List<ProcessHandle> children = process.descendants().toList();
+            process.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
     private int exitCode(ProcessBuilder shell) {
         try {
             Process process = shell.redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
+            killAtExit(process);
             process.getOutputStream().close();
             if (process.waitFor(timeout)) {
                 return process.exitValue();
             }
-            List<ProcessHandle> children = process.descendants().toList();
-            process.destroyForcibly();
-            children.forEach(ProcessHandle::destroyForcibly);
+            kill(process);
             throw new CommandFailure(
                     ExitCode.ERROR, "--switch was killed after " + timeout.toMillis() + " ms (--switch-timeout)");
         } catch (IOException e) {

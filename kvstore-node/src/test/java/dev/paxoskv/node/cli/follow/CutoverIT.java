@@ -10,18 +10,27 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.AlarmType;
 import dev.paxoskv.etcd.ApplyRevisionsRequest;
+import dev.paxoskv.etcd.AuthGrpc;
+import dev.paxoskv.etcd.AuthRoleAddRequest;
+import dev.paxoskv.etcd.AuthRoleGrantPermissionRequest;
+import dev.paxoskv.etcd.AuthUserAddRequest;
+import dev.paxoskv.etcd.AuthUserGrantRoleRequest;
 import dev.paxoskv.etcd.CopiedPut;
 import dev.paxoskv.etcd.CopiedRevision;
 import dev.paxoskv.etcd.FollowGrpc;
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.Permission;
+import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.compare.SourceOptions;
 import dev.paxoskv.node.cli.compare.Store;
+import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.TestCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,6 +130,55 @@ class CutoverIT {
             puts.forEach(each -> revision.addChangesBuilder().setPut(each));
         }
         stores.copy.call(FollowGrpc.getApplyMethod(), request.build());
+    }
+
+    @Test
+    void mistakesAroundTheSwitchLoseNothing() throws Exception {
+        Path pid = directory.resolve("pid");
+        String script = "--switch=cat; echo $$ >" + pid + "; kill $PPID; exec sleep 600";
+        try (FollowedEtcd stores = new FollowedEtcd(directory, false);
+                NodeProcess stopped = stores.process("stopped", "cutover", "--max-pause=1m", script)) {
+            stores.start();
+            assertThatThrownBy(() -> cutOver(stores, TestCluster.PATIENCE, "copied", etcd -> {
+                        etcd.unfence(1);
+                        stores.etcd.write(put("during", "switch", 0));
+                    }))
+                    .hasMessageContainingAll("somebody has disarmed", "Move the clients back");
+            stores.expect(0, "abort");
+
+            assertThat(stopped.start().awaitEnd(TestCluster.PATIENCE)).isEqualTo(143);
+            long shell = Long.parseLong(Files.readString(pid).strip());
+            Await.until(stopped::output, TestCluster.PATIENCE, () -> !runs(shell));
+
+            stores.cutOver(0, "true");
+            assertLive(stores);
+        }
+    }
+
+    /** A process that has ended has no command, even if nobody has reaped it. */
+    private static boolean runs(long pid) {
+        return ProcessHandle.of(pid).flatMap(each -> each.info().command()).isPresent();
+    }
+
+    @Test
+    void dryRunNeedsTheRoleRootInEtcd() throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, true)) {
+            stores.start();
+            var all = Permission.newBuilder().setKey(bytes("\0")).setRangeEnd(bytes("\0"));
+            var role = AuthRoleAddRequest.newBuilder().setName("r");
+            var grant = AuthRoleGrantPermissionRequest.newBuilder().setName("r").setPerm(all);
+            var user = AuthUserAddRequest.newBuilder().setName("reader").setPassword("secret");
+            var member = AuthUserGrantRoleRequest.newBuilder().setUser("reader").setRole("r");
+            stores.etcd.call(AuthGrpc.getRoleAddMethod(), role.build());
+            stores.etcd.call(AuthGrpc.getRoleGrantPermissionMethod(), grant.build());
+            stores.etcd.call(AuthGrpc.getUserAddMethod(), user.build());
+            stores.etcd.call(AuthGrpc.getUserGrantRoleMethod(), member.build());
+
+            List<String> words = new ArrayList<>(List.of("follow", "cutover", "--dry-run"));
+            words.addAll(stores.targetOptions());
+            stores.sourceOptions().forEach(option -> words.add(option.replace("=root:", "=reader:")));
+            assertThat(CommandLineRun.of(words.toArray(String[]::new)).errors()).contains("log in with the role root");
+        }
     }
 
     @Test

@@ -282,6 +282,11 @@ final class CutoverSimulation {
         }
 
         @Override
+        public boolean briefly(Supplier<Boolean> question) {
+            return question.get();
+        }
+
+        @Override
         public long copyRest(Stage sealed) {
             Data read = request(() -> {
                 Data fenced = old;
