@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -26,6 +27,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
     private static final Pattern SOURCE = Pattern.compile("PropertiesConfigSource\\[source=file:(/.*)]");
     private static final Pattern OWN_SETTING = Pattern.compile("(?im)^\\W*(paxoskv|quarkus)[._]");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^\\h*(?:export\\h+)?(PAXOSKV_\\w+)\\h*=");
 
     /**
      * Leaves out a {@code .env} that cannot be parsed and belongs to another program.
@@ -81,6 +83,20 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
         if (!lost.isEmpty()) {
             flaws.add("the settings " + lost + " in " + file + " are ignored: save the file with Unix line ends."
                     + " If the node has data, also remove them, so that its settings stay the same");
+        }
+    }
+
+    /** Warns of lines in {@code .env} that other programs would read as variables, unless a shell has done so. */
+    static void checkVariables(Path directory, Map<String, String> environment, Flaws.Collector flaws) {
+        Path file = directory.resolve(".env");
+        String text = text(file);
+        Properties read = parse(text).orElseGet(Properties::new);
+        for (Matcher line = ASSIGNMENT.matcher(text); line.find(); ) {
+            String name = line.group(1);
+            if (!read.containsKey(name) && !environment.containsKey(name)) {
+                flaws.warn(name + " in " + file + " is ignored: its line must neither begin with 'export', nor follow"
+                        + " one that ends with a backslash");
+            }
         }
     }
 

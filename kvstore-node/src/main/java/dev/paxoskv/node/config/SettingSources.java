@@ -7,6 +7,7 @@ import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -38,6 +39,7 @@ final class SettingSources {
         }
         config.getConfigSources().forEach(source -> checkEncoding(source, flaws));
         config.getConfigSources().forEach(source -> SettingFiles.checkLineEnds(source, flaws));
+        SettingFiles.checkVariables(Path.of(System.getProperty("user.dir")), environment, flaws);
         Variables.check(environment, name -> !given(config, name).orElse("").isEmpty(), flaws);
         for (String name : SettingNames.ALL) {
             given(config, name)

@@ -8,6 +8,8 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,16 @@ class SettingFilesTest {
         assertThatThrownBy(() -> SettingFiles.guard(sources, directory))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(file.toString());
+    }
+
+    @Test
+    void warnsOfVariablesThatOnlyOtherProgramsWouldRead() throws IOException {
+        Files.writeString(
+                directory.resolve(".env"),
+                "export PAXOSKV_DATA=d\nM=D:\\\nPAXOSKV_NAME=a\nPAXOSKV_ID=1\nexport PAXOSKV_INDEX=0\n");
+        List<String> warnings = new ArrayList<>();
+        SettingFiles.checkVariables(directory, Map.of("PAXOSKV_INDEX", "0"), new Flaws.Collector(warnings::add));
+        assertThat(warnings).map(line -> line.split(" ", 2)[0]).containsExactly("PAXOSKV_DATA", "PAXOSKV_NAME");
     }
 
     @Test
