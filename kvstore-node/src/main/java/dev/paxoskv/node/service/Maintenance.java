@@ -11,6 +11,7 @@ import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Reply;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,9 +54,9 @@ public final class Maintenance {
     }
 
     /** Asks all members whether they lack space. Only a member itself knows its alarm of the data quota. Needs no quorum. */
-    public CompletableFuture<List<MemberId>> membersWithoutSpace(RequestContext request) {
+    public CompletableFuture<List<MemberId>> membersWithoutSpace(RequestContext request, Duration wait) {
         access.rights(request).requireLogin();
-        return overview.withoutSpace();
+        return overview.withoutSpace(wait);
     }
 
     /** Ends a member's alarm of the data quota, and completes with whether there was one. */
@@ -104,6 +105,9 @@ public final class Maintenance {
     public CompletableFuture<Hash> hash(RequestContext request, Consistency consistency, long asked) {
         return access.state(request, consistency).thenCompose(view -> {
             view.authorization().requireAdministrator();
+            if (asked > view.revision() && consistency == Consistency.STALE) {
+                return hash(request, Consistency.LINEARIZABLE, asked); // the client may have it from another member
+            }
             long revision = PointsInTime.readable(view, asked <= 0 ? view.revision() : asked);
             return access.hashes()
                     .run(

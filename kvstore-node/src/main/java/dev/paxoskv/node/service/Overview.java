@@ -44,6 +44,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -68,6 +71,9 @@ public final class Overview {
     private volatile PeerReports peers = PeerReports.NONE;
     private volatile String version = "";
     private @Nullable CompletableFuture<ClusterStatus> collecting;
+
+    /** The answers that this collection has so far. */
+    private Map<Member, PeerReports.Answer> collected = new ConcurrentHashMap<>();
 
     /** Holds the mapper, so that the start of a node does not wait for it. */
     private static final class PeerJson {
@@ -205,13 +211,22 @@ public final class Overview {
                         thread);
     }
 
-    /** Returns the members that answer that they have no space. */
-    CompletableFuture<List<MemberId>> withoutSpace() {
-        return sharedStatus()
-                .thenApply(all -> all.members().stream()
-                        .filter(each -> each.status() != null && !each.status().space().state().equals("ok"))
-                        .map(each -> each.member().id())
-                        .toList());
+    /** Returns the members that answer within this time that they have no space. */
+    synchronized CompletableFuture<List<MemberId>> withoutSpace(Duration wait) {
+        CompletableFuture<Boolean> complete = sharedStatus().thenApply(_ -> true);
+        Map<Member, PeerReports.Answer> answers = collected;
+        return complete.completeOnTimeout(false, wait.toNanos(), TimeUnit.NANOSECONDS)
+                .thenApplyAsync(_ -> withoutSpace(answers), thread);
+    }
+
+    private static List<MemberId> withoutSpace(Map<Member, PeerReports.Answer> answers) {
+        return answers.entrySet().stream()
+                .filter(each -> each.getValue() instanceof PeerReports.Report(byte[] bytes)
+                        && !decode(bytes, MemberStatus.class).space().state().equals("ok"))
+                .map(Map.Entry::getKey)
+                .sorted(Comparator.comparing(Member::name))
+                .map(Member::id)
+                .toList();
     }
 
     /** Ends a member's alarm of the data quota, and completes with whether it has confirmed that there was one. */
@@ -244,7 +259,8 @@ public final class Overview {
     /** Requests that arrive during a collection get its result. */
     synchronized CompletableFuture<ClusterStatus> sharedStatus() {
         if (collecting == null || collecting.isDone()) {
-            collecting = askAll(new Asked(null, false))
+            collected = new ConcurrentHashMap<>();
+            collecting = askAll(new Asked(null, false), collected::put)
                     .thenApplyAsync(
                             answers -> statusOf(answers.entrySet().stream()
                                     .map(each -> reported(each.getKey(), each.getValue()))
@@ -323,6 +339,11 @@ public final class Overview {
 
     /** Returns the answers of all members, this one included, by name. */
     private CompletableFuture<Map<Member, PeerReports.Answer>> askAll(Asked asked) {
+        return askAll(asked, (_, _) -> {});
+    }
+
+    private CompletableFuture<Map<Member, PeerReports.Answer>> askAll(
+            Asked asked, BiConsumer<Member, PeerReports.Answer> onArrival) {
         return thread.run(new RequestContext(), () -> encode(asked)).thenCompose(question -> {
             ClusterView view = cluster.view();
             Map<Member, CompletableFuture<PeerReports.Answer>> calls = new LinkedHashMap<>();
@@ -334,6 +355,10 @@ public final class Overview {
                             member.id().equals(view.node().member())
                                     ? answer(question).<PeerReports.Answer>thenApply(PeerReports.Report::new)
                                     : peers.ask(member.id(), question)));
+            calls.replaceAll((member, call) -> call.thenApply(answer -> {
+                onArrival.accept(member, answer);
+                return answer;
+            }));
             return CompletableFuture.allOf(calls.values().toArray(CompletableFuture[]::new))
                     .thenApply(_ -> {
                         Map<Member, PeerReports.Answer> answers = new LinkedHashMap<>();

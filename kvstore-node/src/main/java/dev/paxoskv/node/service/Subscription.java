@@ -4,6 +4,7 @@ import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.insight.Usage;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.Item;
@@ -120,6 +121,17 @@ public final class Subscription<M> implements AutoCloseable {
     /** Why the client must not watch these keys; null if it may. */
     public @Nullable ErrorCode rejection(WatchRequest request) {
         return access.rights(context).checkRead(request.from(), request.to());
+    }
+
+    /** Completes when this node knows all acknowledged changes of permissions, or cannot learn them. Never fails. */
+    public CompletableFuture<?> catchUp() {
+        Consistency consistency = access.turns().isCutOff() ? Consistency.STALE : Consistency.LINEARIZABLE;
+        return access.state(context, consistency).handle((_, _) -> true);
+    }
+
+    /** Makes the leader stop holding entries for this node, as each stale read of a client does. */
+    public void hurry() {
+        var _ = access.node().read(Consistency.STALE, context.principal());
     }
 
     /** Adds a watcher. It is canceled as soon as the client may not read its keys. */

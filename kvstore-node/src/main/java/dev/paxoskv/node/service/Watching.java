@@ -53,7 +53,9 @@ public final class Watching {
      */
     public CompletableFuture<Long> admit(
             RequestContext request, byte[] from, byte @Nullable [] to, long firstRevision) {
-        Consistency consistency = access.turns().isCutOff() ? Consistency.LINEARIZABLE : Consistency.STALE;
+        // another member may just have granted the permission
+        boolean denied = access.rights(request).checkRead(from, to) == ErrorCode.PERMISSION_DENIED;
+        Consistency consistency = denied || access.turns().isCutOff() ? Consistency.LINEARIZABLE : Consistency.STALE;
         return access.read(request, consistency, view -> {
             view.authorization().requireRead(from, to);
             if (firstRevision != 0 && firstRevision < view.compactRevision()) {

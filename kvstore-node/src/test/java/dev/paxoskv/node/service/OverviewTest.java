@@ -25,6 +25,7 @@ import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -74,6 +75,14 @@ class OverviewTest {
         peer.close();
         ownStore.watches().close();
         peerStore.watches().close();
+    }
+
+    @Test
+    void aFrozenPeerDoesNotHoldUpTheAlarms() {
+        var _ = overview.connect((_, _) -> new CompletableFuture<>());
+        assertThat(overview.withoutSpace(Duration.ofMillis(1)))
+                .succeedsWithin(Duration.ofMinutes(1))
+                .isEqualTo(List.of());
     }
 
     @Test

@@ -36,10 +36,14 @@ import dev.paxoskv.node.service.Members;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
+import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -90,7 +94,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             long quota = status.space().quotaBytes();
             // members have the same data, so a status need not wait for the others while there is room
             return quota > 0 && status.space().usedBytes() >= quota
-                    ? maintenance.membersWithoutSpace(context).thenApply(full -> response(status, full))
+                    ? membersWithoutSpace(context).thenApply(full -> response(status, full))
                     : CompletableFuture.completedFuture(response(status, List.of()));
         });
     }
@@ -138,13 +142,20 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 throw invalid("clients cannot activate alarms");
             }
             CompletableFuture<List<AlarmMember>> found = lists
-                    ? maintenance.membersWithoutSpace(context).thenApply(full -> Alarms.listed(status, full, request))
+                    ? membersWithoutSpace(context).thenApply(full -> Alarms.listed(status, full, request))
                     : disarm(context, request);
             return found.thenApply(all -> AlarmResponse.newBuilder()
                     .setHeader(headers.at(status.revision()))
                     .addAllAlarms(all)
                     .build());
         });
+    }
+
+    /** Answers within the deadline, because a frozen member must not fail {@code etcdctl endpoint health} at this one. */
+    private CompletableFuture<List<MemberId>> membersWithoutSpace(RequestContext context) {
+        Deadline deadline = Context.current().getDeadline();
+        long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
+        return maintenance.membersWithoutSpace(context, Duration.ofNanos(left / 2));
     }
 
     private CompletableFuture<List<AlarmMember>> disarm(RequestContext context, AlarmRequest request) {

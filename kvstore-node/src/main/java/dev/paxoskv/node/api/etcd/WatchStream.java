@@ -65,6 +65,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     /** For each open progress request, the number of watchers that had been created before it. */
     private final Queue<Long> progressRequests = new ArrayDeque<>();
 
+    /** A creation that waits for the current permissions, and the requests after it: at most {@link #REQUESTS_AT_ONCE}. */
+    private final Queue<WatchRequest> waiting = new ArrayDeque<>();
+
     private long created;
     private long nextId;
     private int unanswered;
@@ -104,15 +107,49 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
             return;
         }
         unanswered++;
+        waiting.add(request);
+        if (waiting.size() == 1) {
+            serveWaiting(0);
+        }
+    }
+
+    /**
+     * Catches up before it denies a watcher, because another member may just have granted the permission, and clients do not
+     * repeat a denied watch.
+     *
+     * @param caughtUp the number of waiting requests for which the node has done that
+     */
+    private void serveWaiting(int caughtUp) {
         try {
-            switch (request.getRequestUnionCase()) {
-                case CREATE_REQUEST -> create(request.getCreateRequest());
-                case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
-                case PROGRESS_REQUEST -> report();
-                case REQUESTUNION_NOT_SET -> answered();
+            for (int served = 0; !waiting.isEmpty() && !scope.hasEnded(); served++) {
+                WatchRequest request = waiting.element();
+                if (served >= caughtUp && isDenied(request)) {
+                    int covered = waiting.size();
+                    var _ = subscription.catchUp().thenRunAsync(() -> serveWaiting(covered), loop::afterReading);
+                    return;
+                }
+                serve(request);
+                waiting.remove();
             }
         } catch (RuntimeException failure) {
             fail(failure);
+        }
+    }
+
+    private boolean isDenied(WatchRequest request) {
+        if (!request.hasCreateRequest()) {
+            return false;
+        }
+        var keys = WatchMessages.request(request.getCreateRequest(), subscription.revision());
+        return subscription.rejection(keys) == ErrorCode.PERMISSION_DENIED;
+    }
+
+    private void serve(WatchRequest request) {
+        switch (request.getRequestUnionCase()) {
+            case CREATE_REQUEST -> create(request.getCreateRequest());
+            case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
+            case PROGRESS_REQUEST -> report();
+            case REQUESTUNION_NOT_SET -> answered();
         }
     }
 
@@ -162,6 +199,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
             rejections.count(Limit.WATCHERS);
             reject(present, "this connection has " + mostWatchers + " watchers, the limit; use more connections");
         } else {
+            subscription.hurry();
             long id = wanted == 0 ? freeId() : wanted;
             subscription.add(response(present, id).setCreated(true).build());
             Watcher watcher = subscription.watch(request, id);

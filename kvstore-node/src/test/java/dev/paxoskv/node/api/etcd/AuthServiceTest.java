@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.io.ByteStreams;
+import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -25,6 +27,7 @@ import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.ElectionGrpc;
+import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -52,6 +55,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -286,6 +290,32 @@ class AuthServiceTest {
                 .hasMessageContaining("UNAVAILABLE");
         etcd.store.failWith(null);
         assertThat(alice.range(range).getCount()).isOne();
+    }
+
+    @Test
+    void aLaggingNodeCatchesUpBeforeItDeniesAWatcher() throws InterruptedException {
+        BlockingQueue<WatchResponse> responses = new LinkedBlockingQueue<>();
+        StreamObserver<WatchRequest> requests = watch(as("alice"), responses);
+        CompletableFuture<ReadView> read = etcd.store.holdNextRead();
+        List.of("new", "secret", "a").forEach(key -> requests.onNext(create(key)));
+        Await.until(responses::toString, Duration.ofMinutes(1), () -> read.getNumberOfDependents() > 0);
+
+        write(new GrantPermission("reader", new Permission(Permission.Access.READ, bytes("new"), new byte[0])));
+        read.complete(etcd.store.read(Consistency.LINEARIZABLE).join());
+        assertThat(List.of(next(responses), next(responses), next(responses)))
+                .extracting(WatchResponse::getWatchId)
+                .containsExactly(0L, -1L, 1L);
+        requests.onCompleted();
+    }
+
+    @Test
+    void aLaggingNodeHashesTheRevisionOfAnotherMember() {
+        write(new SwitchAuth(false));
+        etcd.store.missLaterChanges();
+        write(Put.of(bytes("a"), bytes("1")));
+        var request = HashKVRequest.newBuilder().setRevision(2).build();
+        var answer = MaintenanceGrpc.newBlockingStub(connection.channel()).hashKV(request);
+        assertThat(answer.getHeader().getRevision()).isEqualTo(2);
     }
 
     @Test
