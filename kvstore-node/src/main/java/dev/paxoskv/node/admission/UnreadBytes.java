@@ -40,7 +40,9 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
         if (answer == null) {
             ReferenceCountUtil.release(message);
             promise.tryFailure(new IllegalStateException("too many answers wait for their clients"));
-            connection.refused(Limit.UNREAD_BYTES.cause());
+            if (!connection.scope().hasEnded()) { // otherwise this is only the farewell of TLS
+                connection.refused(Limit.UNREAD_BYTES.cause());
+            }
             connection.close();
         } else {
             var _ = context.write(

@@ -55,6 +55,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+(\\.[0-9]+)?");
 
+    /** Kubernetes kills the command of a probe after a second by default. */
+    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Maintenance maintenance;
     private final Members members;
     private final Headers headers;
@@ -155,7 +158,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     private CompletableFuture<List<MemberId>> membersWithoutSpace(RequestContext context) {
         Deadline deadline = Context.current().getDeadline();
         long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
-        return maintenance.membersWithoutSpace(context, Duration.ofNanos(left / 2));
+        return maintenance.membersWithoutSpace(context, Duration.ofNanos(Math.min(left, PROBE_NANOS) / 2));
     }
 
     private CompletableFuture<List<AlarmMember>> disarm(RequestContext context, AlarmRequest request) {

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
     private static final String GO_BACK = "Move the clients back, and run 'paxoskv follow abort'";
     private static final String FINISH_OR_ABORT =
-            "The cluster stays sealed. Either disconnect all clients from etcd and"
+            "The cluster stays sealed. Repeat this command, or disconnect all clients from etcd and"
                     + " run 'paxoskv follow promote', or move them back and run 'paxoskv follow abort'";
 
     /** The following cluster. Both requests are linearizable. */
