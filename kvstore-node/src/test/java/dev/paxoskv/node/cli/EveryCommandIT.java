@@ -244,7 +244,7 @@ class EveryCommandIT {
                     diagnose => n2
                     member demote n2 => learner
                     member place n1 --zone west => west
-                    member switchover --zone east -o json => demote
+                    member switchover --zone east => n2
                     member switchover --zone west => n1
                     member remove %s
                     """.formatted(
