@@ -35,7 +35,15 @@ class StallTest {
                 new Configurations(new Genesis(new ClusterId(5), 256, new Configuration(1, members)));
         Acceptor acceptor = new Acceptor(TUNING, outbox, Recovered.nothing());
         Learner learner = new Learner(TUNING, outbox, acceptor, configurations, 0);
-        return new Replicator(TUNING, outbox, new Dispatch(TUNING, outbox, () -> true, 0), acceptor, learner, configurations, new CommandQueue(TUNING), new Ballot(1, SELF));
+        return new Replicator(
+                TUNING,
+                outbox,
+                new Dispatch(TUNING, outbox, () -> true, 0),
+                acceptor,
+                learner,
+                configurations,
+                new CommandQueue(TUNING),
+                new Ballot(1, SELF));
     }
 
     @Test
