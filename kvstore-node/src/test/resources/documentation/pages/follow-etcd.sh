@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # A server of etcd without clients. Without etcd on this machine, the page does not run.
 if ! command -v etcd > /dev/null; then
   echo "etcd is not on the PATH"

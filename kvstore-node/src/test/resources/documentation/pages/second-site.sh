@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # One server in each site. Each node listens only on its own address, so that both can use the same ports.
 use_own_data
 
