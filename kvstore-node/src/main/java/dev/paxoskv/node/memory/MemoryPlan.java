@@ -212,6 +212,11 @@ public final class MemoryPlan {
         return VALUE_COPIES * bytes;
     }
 
+    /** The limit for one revision of etcd in the process that follows it. */
+    public long followedRevisionBytes() {
+        return heap / 3;
+    }
+
     /** The limit for a response that is converted to JSON. */
     public int jsonBytes() {
         return (int) Math.min(64 * MIB, heap / 64);

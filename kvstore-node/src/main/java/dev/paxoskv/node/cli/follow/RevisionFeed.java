@@ -12,6 +12,7 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.compare.Store;
 import dev.paxoskv.node.cli.compare.StoreMember;
+import dev.paxoskv.node.memory.MemoryPlan;
 import io.grpc.Status;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
@@ -72,7 +73,7 @@ final class RevisionFeed implements AutoCloseable {
     /** A revision never continues in the next message. */
     private Revision readRevision(long number) throws IOException {
         List<Revision.Change> events = new ArrayList<>();
-        long room = Runtime.getRuntime().maxMemory() / 3;
+        long room = MemoryPlan.ofProcess().followedRevisionBytes();
         while (ahead != null && ahead.getKv().getModRevision() == number) {
             KeyValue entry = ahead.getKv();
             events.add(new Revision.Change(entry.getKey(), ahead.getType() == Event.EventType.PUT ? entry : null));
