@@ -26,14 +26,8 @@ final class Dispatch {
     private final BooleanSupplier isSteady;
     private final Map<MemberId, Recipient> recipients = new TreeMap<>();
 
-    /** Votes need a disk and heartbeats do not, so different members may be quick at them. */
     private final QuickQuorum writes;
-
-    private final QuickQuorum reads;
-    private Round round = new Round(0, List.of(), new ArrayList<>());
     private long now;
-
-    private record Round(long number, List<MemberId> picked, List<MemberId> answered) {}
 
     private static final class Recipient {
         private final HeldMessages held;
@@ -59,7 +53,6 @@ final class Dispatch {
         this.outbox = outbox;
         this.isSteady = isSteady;
         this.writes = new QuickQuorum(tuning, now);
-        this.reads = new QuickQuorum(tuning, now);
         this.now = now;
     }
 
@@ -127,34 +120,20 @@ final class Dispatch {
         }
     }
 
-    /** Starts a round. One that only confirms reads needs just a quorum. */
-    void heartbeat(Collection<MemberId> members, Configuration configuration, Heartbeat heartbeat, boolean forReads) {
-        List<MemberId> picked =
-                forReads ? reads.pick(configuration.voters(), this::waits, now) : configuration.voters();
-        round = new Round(heartbeat.round(), picked, new ArrayList<>(List.of(outbox.self())));
+    /** All members get a round at once, because a read that asks only a quorum would wait for each stall in it. */
+    void heartbeat(Collection<MemberId> members, Heartbeat heartbeat) {
         for (MemberId member : members) {
             if (!member.equals(outbox.self())) {
-                HeldMessages held = recipient(member).held;
-                held.add(heartbeat);
-                if (!forReads || picked.contains(member) || waits(member)) {
-                    held.send();
-                }
+                recipient(member).held.sendWith(heartbeat);
             }
         }
     }
 
-    void onAck(MemberId from, HeartbeatAck ack, Configuration configuration) {
+    void onAck(MemberId from, HeartbeatAck ack) {
         Recipient recipient = recipient(from);
         recipient.patient = ack.patient();
         if (!ack.patient()) {
             recipient.held.send();
-        }
-        List<MemberId> answered = round.answered();
-        if (ack.round() == round.number() && !answered.contains(from) && !configuration.isMajority(answered)) {
-            answered.add(from);
-            if (configuration.isMajority(answered)) {
-                reads.answered(configuration.voters(), round.picked(), answered);
-            }
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that a leader has not yet sent to one member. A later Commit or Heartbeat replaces an earlier one. */
+/** The messages that a leader has not yet sent to one member. A later Commit replaces an earlier one. */
 final class HeldMessages {
     /** Larger batches save no more frames, and delay a vote that is needed after all. */
     private static final int MOST_BYTES = 128 << 10;
@@ -17,7 +17,6 @@ final class HeldMessages {
     private final MemberId member;
     private final List<Accept> accepts = new ArrayList<>();
     private @Nullable Commit commit;
-    private @Nullable Heartbeat heartbeat;
     private long bytes;
     private long told;
 
@@ -36,9 +35,11 @@ final class HeldMessages {
         commit = latest;
     }
 
-    void add(Heartbeat latest) {
-        heartbeat = latest;
+    void sendWith(Heartbeat heartbeat) {
         commit = null;
+        send();
+        outbox.send(member, heartbeat);
+        told = Math.max(told, heartbeat.chosenUpTo());
     }
 
     /** Held entries count against the member's window, so they may take only a part of it. */
@@ -47,7 +48,7 @@ final class HeldMessages {
     }
 
     boolean isEmpty() {
-        return accepts.isEmpty() && commit == null && heartbeat == null;
+        return accepts.isEmpty() && commit == null;
     }
 
     /** The longest chosen prefix in the messages that have left. */
@@ -64,13 +65,8 @@ final class HeldMessages {
             outbox.send(member, commit);
             told = Math.max(told, commit.chosenUpTo());
         }
-        if (heartbeat != null) {
-            outbox.send(member, heartbeat);
-            told = Math.max(told, heartbeat.chosenUpTo());
-        }
         accepts.clear();
         bytes = 0;
         commit = null;
-        heartbeat = null;
     }
 }

@@ -202,7 +202,7 @@ final class Leader {
         long pending = outbox.disk().pendingTicks();
         othersTook = replicator.othersChoose() ? Math.min(othersTook, pending) : pending;
         if (now % tuning.heartbeatTicks() == 0) {
-            heartbeat(false);
+            heartbeat();
             if (knowsEarlierSlots()) {
                 administration.raiseFeatures(now);
             }
@@ -222,12 +222,12 @@ final class Leader {
                 && !lacksPromises();
     }
 
-    private void heartbeat(boolean forReads) {
+    private void heartbeat() {
         announced = learner.chosenUpTo();
         long round = reads.startRound();
         progress.started(round);
         Heartbeat heartbeat = new Heartbeat(phaseOne.ballot(), round, announced, progress.settledEpoch());
-        dispatch.heartbeat(activeMembers(), governing(), heartbeat, forReads);
+        dispatch.heartbeat(activeMembers(), heartbeat);
     }
 
     private Set<MemberId> activeMembers() {
@@ -235,7 +235,7 @@ final class Leader {
     }
 
     void onHeartbeatAck(MemberId from, HeartbeatAck ack, int version, long now) {
-        dispatch.onAck(from, ack, governing());
+        dispatch.onAck(from, ack);
         reads.onAck(from, ack.round());
         progress.onAck(from, ack, version, now);
         replicator.onPeerChosen(from, ack.chosenUpTo());
@@ -253,7 +253,7 @@ final class Leader {
         }
         reads.assignIndex(learner.chosenUpTo());
         if (reads.wantsRound(learner.chosenUpTo())) {
-            heartbeat(true);
+            heartbeat();
         }
         reads.answer(learner.chosenUpTo());
     }
@@ -290,7 +290,7 @@ final class Leader {
 
     private void continueTransfer(long now) {
         if (administration.isDrained(replicator.slotsInFlight(), now)) {
-            heartbeat(false); // the target reports its progress immediately
+            heartbeat(); // the target reports its progress immediately
         }
         administration.tellSuccessor(now);
     }

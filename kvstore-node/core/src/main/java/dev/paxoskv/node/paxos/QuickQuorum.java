@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Picks the majority that gets a kind of request first. Ticks are too coarse to measure a member's speed, so some requests are
+ * Picks the majority that gets a write first. Ticks are too coarse to measure a member's speed, so some requests are
  * races: all voters get them together, and the first majority to answer wins. The leader competes too, with its own disk.
  */
 final class QuickQuorum {

@@ -90,21 +90,11 @@ class DispatchTest {
     }
 
     @Test
-    void readsAskAQuorumAndReplaceADeadMember() {
+    void readsAskAllMembers() {
         start(3);
-        var _ = mean(() -> read(0) + read(0) + read(0));
-        assertThat(mean(() -> {
-                    reached.clear();
-                    var _ = read(0);
-                    return reached.size();
-                }))
-                .isBetween(1.0, 1.2);
-        cluster.crash(reached.contains(cluster.member(1).id()) ? 1 : 2);
-        assertThat(DoubleStream.generate(() -> read(0))
-                        .limit(REQUESTS)
-                        .filter(time -> time > 0.1)
-                        .count())
-                .isLessThanOrEqualTo(1);
+        reached.clear();
+        cluster.read("read", 0, "k");
+        assertThat(reached).hasSize(2);
     }
 
     @Test
