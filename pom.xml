@@ -23,7 +23,6 @@
     <module>kvstore-node/clients/java</module>
     <module>kvstore-node</module>
     <module>kvstore-operator</module>
-    <module>kvstore-node/api-test</module>
   </modules>
 
   <properties>
@@ -77,6 +76,7 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
+    <clean-plugin.version>3.2.0</clean-plugin.version>
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <dependency-plugin.version>3.7.0</dependency-plugin.version>
@@ -119,7 +119,8 @@
     <test.methodTimeout>10 m</test.methodTimeout>
     <!-- The tier of the tests: src-docs/contributing.md. Tests read it to choose their seeds and sizes. -->
     <test.tier>default</test.tier>
-    <test.excludedTags>full</test.excludedTags>
+    <test.excludedTags>ci,full</test.excludedTags>
+    <cyclonedx.skip>true</cyclonedx.skip>
   </properties>
 
   <dependencyManagement>
@@ -467,6 +468,32 @@
   <build>
     <pluginManagement>
       <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-clean-plugin</artifactId>
+          <version>${clean-plugin.version}</version>
+          <executions>
+            <!-- Without its list of files, the compiler plugin compiles the whole module again. -->
+            <execution>
+              <id>forget-compiled-files</id>
+              <phase>none</phase>
+              <goals>
+                <goal>clean</goal>
+              </goals>
+              <configuration>
+                <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                <filesets>
+                  <fileset>
+                    <directory>${project.build.directory}/maven-status</directory>
+                    <includes>
+                      <include>**/inputFiles.lst</include>
+                    </includes>
+                  </fileset>
+                </filesets>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <!-- The software bill of materials: target/bom.json, also installed and deployed with the module. -->
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -522,6 +549,7 @@
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <systemPropertyVariables>
               <test.tier>${test.tier}</test.tier>
+              <test.excludedTags>${test.excludedTags}</test.excludedTags>
               <logging.initial-configurator.min-level>${test.log.level}</logging.initial-configurator.min-level>
             </systemPropertyVariables>
           </configuration>
@@ -620,21 +648,31 @@
       </properties>
     </profile>
     <!--
-      The checks of a full build. `-Dquick` skips them while you edit and test. Build without it before you merge.
+      `-Pci` adds the static checks, the bill of materials, the test of the OpenAPI document, and the tests with the tag "ci".
       The checks are configured for executions and not for the whole compiler plugin, so IDEs do not run them.
-
-        ./mvnw spotless:apply        formats the sources as the check requires
-        ./mvnw -Dquick test -pl kvstore-node -Dtest=SomeTest
     -->
     <profile>
-      <id>checks</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <id>ci</id>
+      <modules>
+        <module>kvstore-node/api-test</module>
+      </modules>
+      <properties>
+        <test.excludedTags>full</test.excludedTags>
+        <cyclonedx.skip>false</cyclonedx.skip>
+      </properties>
       <build>
         <plugins>
+          <!-- Error Prone sees only what the compiler reads. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>forget-compiled-files</id>
+                <phase>initialize</phase>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
@@ -709,7 +747,44 @@
         </plugins>
       </build>
     </profile>
-    <!-- `-Dquick` also skips the software bill of materials, and the tests that start the packaged programs. -->
+    <!-- `-Pedit` follows another build. It compiles only the Java files that have changed, and not those that use them. -->
+    <profile>
+      <id>edit</id>
+      <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <quarkus.generate-code.skip>true</quarkus.generate-code.skip>
+        <mdep.skip>true</mdep.skip>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+      <build>
+        <plugins>
+          <!-- So that the next other build compiles them all. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>forget-compiled-files</id>
+                <phase>initialize</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `-Dsbom` writes the software bill of materials. -->
+    <profile>
+      <id>sbom</id>
+      <activation>
+        <property>
+          <name>sbom</name>
+        </property>
+      </activation>
+      <properties>
+        <cyclonedx.skip>false</cyclonedx.skip>
+      </properties>
+    </profile>
+    <!-- `-Dquick` skips the tests that start the packaged programs. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -718,13 +793,15 @@
         </property>
       </activation>
       <properties>
-        <cyclonedx.skip>true</cyclonedx.skip>
         <skipITs>true</skipITs>
       </properties>
     </profile>
-    <!-- `-Pfull` adds the tests with the tag "full", and more and new seeds. -->
+    <!-- `-Pfull` runs all tests, with more and new seeds. -->
     <profile>
       <id>full</id>
+      <modules>
+        <module>kvstore-node/api-test</module>
+      </modules>
       <properties>
         <test.tier>full</test.tier>
         <test.methodTimeout>7 d</test.methodTimeout>

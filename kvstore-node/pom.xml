@@ -420,6 +420,12 @@
             <goals>
               <goal>generate-code</goal>
             </goals>
+            <configuration>
+              <properties>
+                <!-- It parses all generated code again, only to let tests mock the stubs. -->
+                <quarkus.generate.code.grpc-post-processing.skip>true</quarkus.generate.code.grpc-post-processing.skip>
+              </properties>
+            </configuration>
           </execution>
           <execution>
             <id>build</id>

@@ -6,10 +6,12 @@ import dev.paxoskv.node.cluster.PackagedProgram;
 import dev.paxoskv.node.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short aging check with the Java clients. {@code src/bench/aging-check} is the long one. */
+@Tag("ci")
 class AgingIT {
     @Test
     void nodesReleaseAllThatInterruptedCallsTake(@TempDir Path directory) throws IOException {

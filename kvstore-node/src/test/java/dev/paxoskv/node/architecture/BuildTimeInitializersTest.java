@@ -12,9 +12,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The few static initializers that run while the native executable is built must not read anything of that machine. */
+@Tag("ci")
 class BuildTimeInitializersTest {
     private static final Set<String> HARMLESS = Set.of("java.util.regex", "java.util.concurrent.atomic");
 

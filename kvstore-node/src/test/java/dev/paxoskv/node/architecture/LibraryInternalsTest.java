@@ -12,11 +12,13 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keeps each use of the internals of a library in its one place. The page on the design lists them with their tests. */
+@Tag("ci")
 class LibraryInternalsTest {
     private static final String ROOT = "dev.paxoskv.node.";
     private static final JavaClasses NODE = MainCode.classes("dev.paxoskv.node");

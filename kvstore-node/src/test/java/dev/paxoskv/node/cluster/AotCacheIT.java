@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher uses the AOT caches that {@link PackagedProgram} creates with the script of the image build. */
 @DisabledIfEnvironmentVariable(named = NativeExecutable.VARIABLE, matches = ".+")
+@Tag("ci")
 class AotCacheIT {
     private final NodePorts ports = NodePorts.free(1).getFirst();
 

@@ -26,10 +26,14 @@ public final class PackagedProgram {
     /** Test JVMs that run at the same time wait here until the caches are complete. */
     private static final Path LOCK = ROOT.resolve("kvstore-node/target/aot-cache.lock");
 
+    /** The short tier starts so few nodes that the caches would cost more than they save. */
+    private static final boolean SHORT_TIER =
+            System.getProperty("test.excludedTags", "").contains("ci");
+
     static {
         try (FileChannel file = FileChannel.open(LOCK, CREATE, WRITE);
                 FileLock _ = file.lock()) {
-            if (!NativeExecutable.isSelected() && !hasCache()) {
+            if (!SHORT_TIER && !NativeExecutable.isSelected() && !hasCache()) {
                 createCache();
             }
         } catch (IOException failure) {

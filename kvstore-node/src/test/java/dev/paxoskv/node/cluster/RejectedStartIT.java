@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that cannot start prints the reason in one line. It exits with 2 for an invalid configuration, else with 1. */
+@Tag("ci")
 class RejectedStartIT {
     private final NodePorts ports = NodePorts.free(1).getFirst();
 

@@ -2,9 +2,11 @@ package dev.paxoskv.node.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The short test of the default tier. */
+@Tag("ci")
 class ConsoleIT extends ConsoleTestBase {
     @Test
     void showsTheClusterAndEditsAKey() {

@@ -12,10 +12,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.ParameterException;
 
 /** Checks the shell blocks of the documentation without running them. */
+@Tag("ci")
 class DocumentedCommandsTest {
 
     /** A call of {@code paxoskv} at the start of a line or after an operator of the shell, up to the end of the command. */

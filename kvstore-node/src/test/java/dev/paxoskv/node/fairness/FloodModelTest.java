@@ -8,11 +8,13 @@ import dev.paxoskv.node.fairness.LogModel.Client;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Floods of a {@link LogModel}, which takes 198 large writes a second by default. All times are simulated. */
+@Tag("ci")
 class FloodModelTest {
     private static final int LARGE = 100_000;
 

@@ -25,10 +25,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the recovery from a quorum loss with one surviving member. */
+@Tag("ci")
 class QuorumLossTest {
     private static final ClusterId NEW = new ClusterId(0xdef);
     private static final FirstMember FOUNDER = new FirstMember("a", "a:1", "a:2", "a:3");

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The data directories and snapshots that releases have written open whole. The expected content is what the release itself
  * reported: all keys at each revision, and the leases, users, roles, quotas and classes.
  */
+@Tag("ci")
 class ReleasedDataTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final byte[] COLOR = "color".getBytes(UTF_8);

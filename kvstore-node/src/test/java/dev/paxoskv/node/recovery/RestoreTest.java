@@ -24,11 +24,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a snapshot restored into an empty directory becomes another cluster with the same content. */
+@Tag("ci")
 class RestoreTest {
     private static final ClusterId NEW = new ClusterId(0xdef);
     private static final FirstMember FOUNDER = new FirstMember("first", "f:1", "f:2", "f:3");

@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members that lag behind truncated logs or have a damaged log, and backups. Uses real threads and files. */
 @Timeout(300)
+@Tag("ci")
 class CatchUpTest {
     private static final Duration PATIENT = Duration.ofSeconds(60);
     private static final byte[] VALUE = new byte[2_000];

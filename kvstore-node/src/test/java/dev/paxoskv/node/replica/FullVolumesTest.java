@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clusters with full volumes. Uses real threads and files, and simulated volume sizes. */
 @Timeout(300)
+@Tag("ci")
 class FullVolumesTest {
     private final List<SmallVolume> volumes = new ArrayList<>();
     private LocalReplicas cluster;

@@ -18,12 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members with a hung disk. Uses real threads. The timeout only ends a test that hangs. */
 @Timeout(300)
+@Tag("ci")
 class HungDiskTest {
     private static final int WINDOW_BYTES = 1 << 16;
     private static final Tuning SMALL_WINDOWS =

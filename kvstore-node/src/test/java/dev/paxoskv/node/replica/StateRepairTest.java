@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a member with a flipped bit in its store file. It never serves the damaged value, and gets an intact copy. */
 @Timeout(300)
+@Tag("ci")
 class StateRepairTest {
     private static final int KEYS = 60; // more than the caches of a member hold
 

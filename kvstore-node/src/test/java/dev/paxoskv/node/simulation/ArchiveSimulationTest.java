@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Archives the log that a simulated cluster chose under faults. Two archivers take turns and crash, their store fails, and
  * sometimes the log is dropped. Every restorable slot must have the state hash that the simulated members had there.
  */
+@Tag("ci")
 class ArchiveSimulationTest {
     @TempDir
     private Path work;

@@ -21,9 +21,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how many blocks a frame reads in a store without a cache, and that closing a snapshot waits for no read. */
+@Tag("ci")
 class FrameWorkTest {
     private static final long SESSION = 1;
 

@@ -10,10 +10,12 @@ import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.storage.StorageOptions;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a snapshot that is read slowly while all keys are overwritten many times. */
+@Tag("ci")
 class LongCaptureTest {
     private static final int KEYS = 2_000;
     private static final int ROUNDS = 60;

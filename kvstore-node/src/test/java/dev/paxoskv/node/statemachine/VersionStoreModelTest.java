@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * revision and hashes are equal, across checkpoints, crashes, compaction and expired views. The system property
  * {@code statemachine.seeds} sets the number of seeds.
  */
+@Tag("ci")
 class VersionStoreModelTest {
     private static final int OPERATIONS = 400;
     private static final long SESSION = 5;

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests with real connections which of the processes that have the id of a member takes part. */
 @Timeout(300)
+@Tag("ci")
 class CopiesTest {
     private final List<TestNode> nodes = new ArrayList<>();
     private final TestNode peer = node(1);

@@ -19,6 +19,7 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the peer port rejects revoked certificates and those of the CA for clients, with real handshakes. */
 @Timeout(300)
+@Tag("ci")
 class PeerCertificatesTest {
     @TempDir
     Path directory;

@@ -7,10 +7,12 @@ import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestCertificates;
 import io.grpc.Status;
 import java.net.InetAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests how a node reaches a peer whose configured address leads elsewhere. */
+@Tag("ci")
 class PeerRouteTest {
     private static final InetAddress OLD = InetAddress.ofLiteral("192.0.2.1");
     private static final InetAddress NEW = InetAddress.ofLiteral("192.0.2.2");

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests snapshot transfers over the peer port. */
 @Timeout(300)
+@Tag("ci")
 class PeerSnapshotTest {
     private static final TransportOptions OPTIONS = TransportOptions.defaults();
     private static final int KEYS = 4_000;

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests TLS on the peer port: which callers are accepted, and how a running cluster enables TLS. */
 @Timeout(300)
+@Tag("ci")
 class PeerTlsTest {
     private static final TransportOptions OPTIONS = PeerTransportTest.OPTIONS;
     private static final int SILENT_CONNECTIONS = 1000;

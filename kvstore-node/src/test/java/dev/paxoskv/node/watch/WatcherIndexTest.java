@@ -7,10 +7,12 @@ import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the index with a search through all watchers, for random ranges and keys. */
+@Tag("ci")
 class WatcherIndexTest {
     private final WatcherIndex index = new WatcherIndex();
     private final List<Watcher> all = new ArrayList<>();

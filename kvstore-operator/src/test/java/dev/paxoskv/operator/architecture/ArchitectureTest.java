@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the dependencies between packages. The planner must be pure: it has no I/O, no clock and no randomness. */
+@Tag("ci")
 class ArchitectureTest {
 
     private static final String ROOT = "dev.paxoskv.operator";

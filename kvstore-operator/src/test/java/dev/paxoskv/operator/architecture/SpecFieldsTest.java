@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the operator reads every field of the specs. */
+@Tag("ci")
 class SpecFieldsTest {
 
     private static final String API = PaxosKVClusterSpec.class.getPackageName();

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests both charts with the values in {@code src/test/resources/charts}. Valid values must render valid Kubernetes objects.
  * Helm must reject invalid values with a helpful error.
  */
+@Tag("ci")
 class ChartValuesTest {
 
     private static final Path CASES = Golden.path("kvstore-operator/src/test/resources/charts");

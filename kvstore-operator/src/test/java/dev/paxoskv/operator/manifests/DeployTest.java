@@ -18,12 +18,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the files of {@code deploy}: the kustomizations, {@code install.yaml} and the samples. */
+@Tag("ci")
 class DeployTest {
 
     private static final Path DEPLOY = Golden.path("deploy");

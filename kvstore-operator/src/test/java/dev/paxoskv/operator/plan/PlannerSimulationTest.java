@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>Each run uses the same seeds. The full tier adds new ones, which it prints. {@code -Dplanner.seeds=100000} runs more
  * seeds. {@code -Dplanner.seed=7} runs only this seed.
  */
+@Tag("ci")
 class PlannerSimulationTest {
 
     private static final boolean FULL_TIER = "full".equals(System.getProperty("test.tier"));

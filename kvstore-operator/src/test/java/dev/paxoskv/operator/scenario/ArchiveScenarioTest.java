@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the archiver of a cluster, and clusters that start from an archive. */
+@Tag("ci")
 class ArchiveScenarioTest {
 
     private static final String ONE = OperatorHarness.THREE.replace("replicas: 3", "replicas: 1");

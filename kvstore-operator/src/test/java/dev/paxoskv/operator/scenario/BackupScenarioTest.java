@@ -22,9 +22,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests backups and their schedules, from {@code kubectl apply} to the deletion of the file. */
+@Tag("ci")
 class BackupScenarioTest {
 
     private static final String CLUSTER = """

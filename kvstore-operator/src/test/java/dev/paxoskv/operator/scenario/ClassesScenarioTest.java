@@ -7,8 +7,10 @@ import dev.paxoskv.client.model.Bytes;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class ClassesScenarioTest {
 
     private final OperatorHarness<SimulatedNodes> world = OperatorHarness.simulated();

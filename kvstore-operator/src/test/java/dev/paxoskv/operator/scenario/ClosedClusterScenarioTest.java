@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that no problem with a user leaves a cluster open, or keeps a withdrawn right. */
+@Tag("ci")
 class ClosedClusterScenarioTest {
 
     private static final String ONE = OperatorHarness.THREE.replace("replicas: 3", "replicas: 1");

@@ -12,11 +12,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the life of a cluster: creation, changes of its spec, and failures. */
+@Tag("ci")
 class ClusterScenarioTest {
 
     /** A spec with most fields, in formats that an API server normalizes. */

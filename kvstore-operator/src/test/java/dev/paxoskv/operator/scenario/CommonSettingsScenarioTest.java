@@ -18,9 +18,11 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the settings that apply to all pods and objects of a cluster. */
+@Tag("ci")
 class CommonSettingsScenarioTest {
 
     private static final String ONE = OperatorHarness.THREE.replace("replicas: 3", "replicas: 1");

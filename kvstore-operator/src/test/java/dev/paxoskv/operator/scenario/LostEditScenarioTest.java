@@ -8,9 +8,11 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupSchedule;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests an edit of the spec during a reconciliation, just before the operator writes the status. */
+@Tag("ci")
 class LostEditScenarioTest {
 
     /** The operator does not reconcile an unchanged cluster again within this test. */

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the ServiceMonitor, with and without the Prometheus operator. */
+@Tag("ci")
 class MonitoringScenarioTest {
 
     private static final String GROUP = "monitoring.coreos.com";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the objects of a cluster when webhooks, users or other operators change them. */
+@Tag("ci")
 class ObjectsScenarioTest {
 
     private final OperatorHarness<SimulatedNodes> world = OperatorHarness.simulated();

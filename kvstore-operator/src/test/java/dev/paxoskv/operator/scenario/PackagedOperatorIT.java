@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the packaged operator: its environment variables, leader election and shutdown. */
+@Tag("ci")
 class PackagedOperatorIT {
 
     private final OperatorHarness<SimulatedNodes> world = OperatorHarness.simulated();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the recovery from the loss of most volumes, and invalid requests for it. */
+@Tag("ci")
 class RecoveryScenarioTest {
 
     private final OperatorHarness<SimulatedNodes> world = OperatorHarness.simulated();

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the automatic replacement of a member whose local volume is lost with its Kubernetes node. */
+@Tag("ci")
 class ReplacementScenarioTest {
 
     private static final String HOSTNAME = "kubernetes.io/hostname";

@@ -16,11 +16,13 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the default resource requests of new and existing clusters. */
+@Tag("ci")
 class RequestsScenarioTest {
 
     private static final String SPEC = OperatorHarness.THREE + "tls: {mode: Disabled}\n";

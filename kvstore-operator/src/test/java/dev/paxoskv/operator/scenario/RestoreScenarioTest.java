@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the creation of a cluster from a backup, with failures during the restore. */
+@Tag("ci")
 class RestoreScenarioTest {
 
     private static final String RESTORED = """

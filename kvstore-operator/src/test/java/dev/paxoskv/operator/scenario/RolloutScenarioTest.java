@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests failed rollouts and manual rollouts. */
+@Tag("ci")
 class RolloutScenarioTest {
 
     private static final String QUICK = "updateStrategy: {readyTimeout: 1s}\n";

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the files that {@code deploy/release} creates, with stubs for the build and for Helm. */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class ReleaseScriptTest {
     private static final String SCRIPT = "deploy/release";
     private static final String TEAM = "registry.example/team";

@@ -12,11 +12,13 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the map with a TreeMap. The system property {@code paxoskv.packed.seeds} sets the number of seeds. */
+@Tag("ci")
 class PackedMapTest {
     private static final byte[] FIRST = {};
 

@@ -13,11 +13,13 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One client on a simulated cluster that node 0 leads. Times are simulated ticks. */
+@Tag("ci")
 class DispatchTest {
     private static final int REQUESTS = 200;
 

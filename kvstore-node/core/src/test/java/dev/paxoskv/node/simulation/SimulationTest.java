@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * trace. For runs without faults, use {@code simulation.peace.seeds}, {@code simulation.peace.from} and {@code
  * simulation.peace.seed}.
  */
+@Tag("ci")
 class SimulationTest {
     /** One in this many seeds runs twice, and must have the same trace. */
     private static final int REPLAY_EVERY = 5;

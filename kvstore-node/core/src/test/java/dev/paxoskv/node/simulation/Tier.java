@@ -1,8 +1,8 @@
 package dev.paxoskv.node.simulation;
 
 /**
- * The tier of this build. The default tier gives the same result every time. {@code ./mvnw -Pfull verify} adds the tests with
- * the tag {@code full}, larger sizes and new seeds.
+ * The tier of this build. The short tier and that of CI have the default sizes, and give the same result every time.
+ * {@code -Pfull} adds the tests with the tag {@code full}, larger sizes and new seeds.
  */
 public final class Tier {
     private static final boolean FULL = "full".equals(System.getProperty("test.tier"));

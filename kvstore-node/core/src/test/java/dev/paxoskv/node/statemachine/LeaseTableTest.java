@@ -18,11 +18,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the packed leases and their saved form with plain maps. */
+@Tag("ci")
 class LeaseTableTest {
     private static final long[] EDGE_IDS = {Long.MIN_VALUE, -1, 1, 2, Long.MAX_VALUE};
     private static final Comparator<Plain> BY_DEADLINE = Comparator.comparingLong(Plain::deadline);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
 @Timeout(600)
+@Tag("ci")
 class DecisionsTest {
     @Inject
     LocalKeyValueService store;

@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the limits for clients, on a real port with small limits. The server must still serve other clients. */
 @Timeout(300)
+@Tag("ci")
 class ClientLimitsTest {
     private static final int CONNECTIONS = 8;
     private static final int CALLS = 10;

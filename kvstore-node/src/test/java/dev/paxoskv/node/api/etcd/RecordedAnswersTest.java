@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares the answers to scripts of requests with those of etcd, field by field. The answers of etcd 3.7.4 are in files. To
  * record them again, run {@link #main} against an etcd with an empty store.
  */
+@Tag("ci")
 class RecordedAnswersTest {
 
     /** Requests, and the file with etcd's answers. */

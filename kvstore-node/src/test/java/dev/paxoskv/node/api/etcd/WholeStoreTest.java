@@ -34,9 +34,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests snapshots and hashes over etcd's API. */
+@Tag("ci")
 class WholeStoreTest {
     private static final int KEYS = 400;
     private static final int VALUE_BYTES = 100_000;

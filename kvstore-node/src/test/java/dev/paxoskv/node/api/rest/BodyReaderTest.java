@@ -18,9 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests request bodies that arrive slowly, with a separate server. */
+@Tag("ci")
 class BodyReaderTest {
     private static final int BUDGET = 1000;
     private static final int SLOW_CLIENTS = 100;

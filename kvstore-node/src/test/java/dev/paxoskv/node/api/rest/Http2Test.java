@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
 @Timeout(300)
+@Tag("ci")
 class Http2Test extends HttpTestBase {
     private static final String AUTH = "/api/v1/auth";
     private static final String WATCH = "/api/v1/watch?key=a";

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Holds each mode of undo against {@link Mistakes}: over REST, and with the command from the cluster and from an archive. */
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
+@Tag("ci")
 class UndoModesTest extends HttpTestBase {
     @TempDir
     Path directory;

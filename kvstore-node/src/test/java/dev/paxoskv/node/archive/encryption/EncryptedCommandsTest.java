@@ -22,10 +22,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands and the archiver with right, wrong, missing and rotated keys. */
+@Tag("ci")
 class EncryptedCommandsTest {
     private static final String SECRET = "swordfish";
     private static final String KEY = " --encryption-key-file @right";

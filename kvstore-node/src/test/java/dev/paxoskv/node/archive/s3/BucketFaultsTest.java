@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.regions.Region;
 
 /** Tests transfers against a stub of S3 that stalls, cuts and rejects requests. */
+@Tag("ci")
 class BucketFaultsTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
     private static final HttpHandler STALL = _ -> {};

@@ -28,10 +28,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that read an archive, on a directory. */
+@Tag("ci")
 class ArchiveCommandsTest {
     @TempDir
     private Path directory;

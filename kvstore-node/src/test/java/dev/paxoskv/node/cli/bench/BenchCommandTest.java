@@ -11,9 +11,11 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs short benchmarks against servers in this process. Checks what they count, but not their speed. */
+@Tag("ci")
 class BenchCommandTest {
     private static final int KEYS = 50;
 

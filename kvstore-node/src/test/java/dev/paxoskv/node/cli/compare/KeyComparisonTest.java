@@ -15,8 +15,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class KeyComparisonTest {
     private static final long REVISION = 9;
     private static final long LEASE = 0xab;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class JobTest {
     private static final String WORKER = "sh -c 'echo $$ >new; mv new pid; exec sleep 300'";
     private static final String THEN_EXIT = " & until [ -e pid ]; do sleep 0.01; done; exit 7";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code paxoskv snapshot} with S3 buckets. */
+@Tag("ci")
 class SnapshotBucketTest {
     private static final String PATH = "/backups/daily/one";
 

@@ -33,10 +33,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code paxoskv snapshot} and {@code paxoskv recover} with files, directories and a fake node. */
+@Tag("ci")
 class SnapshotCommandsTest {
     private static final String BINARY = "application/octet-stream";
     private static final int KEYS = 2_000;

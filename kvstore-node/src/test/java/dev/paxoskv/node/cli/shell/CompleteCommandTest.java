@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Tests the completion that all shells use. */
+@Tag("ci")
 class CompleteCommandTest {
     private final FakeNode node = new FakeNode();
 

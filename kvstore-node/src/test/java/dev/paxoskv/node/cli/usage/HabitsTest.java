@@ -7,12 +7,14 @@ import dev.paxoskv.node.cli.CommandLines;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Commands as the users of etcdctl, kubectl and Consul type them. */
+@Tag("ci")
 class HabitsTest {
     private final FakeNode node = new FakeNode();
 

@@ -37,10 +37,12 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests gRPC and HTTP on one port with TLS. */
+@Tag("ci")
 class HttpPortTlsTest {
     private static final char[] PASSWORD = "changeit".toCharArray();
 

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests leases with a simulated clock, slow commands and leader changes. No lease expires before its TTL, and a leader
  * change extends it by at most 5 s. The system property {@code lease.seeds} sets the number of seeds.
  */
+@Tag("ci")
 class LeaseClockTest {
     private static final long HOUR = 3_600_000;
 

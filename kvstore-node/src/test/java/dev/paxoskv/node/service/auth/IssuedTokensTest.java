@@ -23,12 +23,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins with the tokens of an OpenID Connect provider. */
 @Timeout(300)
+@Tag("ci")
 class IssuedTokensTest {
     private static final long NOW_SECONDS = 2_000_000_000;
     private static final Principal ALICE = Principal.ofCertificate("oidc:alice");

@@ -10,10 +10,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class KeyPairsTest {
     @ParameterizedTest
     @CsvSource({"RS256,RSA,2048,1", "ES256,EC,256,16", "ES384,EC,384,1", "ES512,EC,521,1", "EdDSA,EdDSA,255,1"})

@@ -26,12 +26,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the keys of an issuer are read through redirects and proxies. All servers are on this machine. */
 @Timeout(120)
+@Tag("ci")
 class KeySourceTest {
     private final List<HttpServer> servers = new ArrayList<>();
     private final List<String> authorizations = new CopyOnWriteArrayList<>();

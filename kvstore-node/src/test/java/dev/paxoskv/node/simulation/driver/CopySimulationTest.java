@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs seeds of {@link CopyRun}. {@code simulation.copies.seeds} sets their number, {@code .from} the first one. */
+@Tag("ci")
 class CopySimulationTest {
     private static final List<Patch> WITHOUT_RULES = List.of(
             new Patch("paxos/formation/MemberLocations.java", "case UNKNOWN -> same;", "case UNKNOWN -> true;"),

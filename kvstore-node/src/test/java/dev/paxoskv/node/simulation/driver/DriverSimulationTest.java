@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.TestInstance;
  * The same properties with {@code simulation.churn} select the seeds of {@link ChurnRun}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class DriverSimulationTest {
     private static final String PROPERTY = "simulation.driver";
     private static final String CHURN = "simulation.churn";

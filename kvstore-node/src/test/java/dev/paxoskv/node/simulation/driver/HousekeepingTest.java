@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the {@link Seeds} {@code simulation.housekeeping} of {@link HousekeepingRun}. */
+@Tag("ci")
 class HousekeepingTest {
     @BeforeAll
     static void muteNodeLog() {

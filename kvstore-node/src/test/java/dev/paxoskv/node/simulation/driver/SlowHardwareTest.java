@@ -12,12 +12,14 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the {@link Seeds} {@code simulation.slow} of {@link SlowRun}, and prints the simulated times. {@code
  * simulation.slow.hardware} keeps only the seeds whose {@link Hardware} matches this regular expression.
  */
+@Tag("ci")
 class SlowHardwareTest {
     @BeforeAll
     static void muteNodeLog() {

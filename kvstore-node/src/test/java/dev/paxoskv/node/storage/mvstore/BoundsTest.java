@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that repeated writes to the same keys do not increase the size of the files or the heap. */
+@Tag("ci")
 class BoundsTest {
     private static final int KEYS = 1_000;
     private static final int VALUE_BYTES = 1_000;

@@ -12,10 +12,12 @@ import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that nothing is lost if the newest checkpoint is damaged, after any sequence of operations. */
+@Tag("ci")
 class CheckpointFallbackTest {
     private static final int OPERATIONS = 120;
 

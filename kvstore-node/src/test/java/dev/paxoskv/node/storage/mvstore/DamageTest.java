@@ -18,9 +18,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the storage reports corrupted data, and never ignores or serves it. */
+@Tag("ci")
 class DamageTest {
     private static final int STEPS = 60;
     private static final int TRIALS = 150;

@@ -21,11 +21,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that damaged state blocks are detected and never served, and that the log stays usable. */
+@Tag("ci")
 class DamagedStateTest {
     private static final int STEPS = 700;
     private static final int TRIALS = Tier.size(40, 200);

@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a full volume. Writes wait instead of failing, acknowledged data is kept, and the directory can be reopened. */
 @Timeout(300)
+@Tag("ci")
 class FullVolumeTest {
     private static final int SEGMENT_BYTES = StorageOptions.MIN_SEGMENT_BYTES;
     private static final int MANY_STEPS = 2_000;

@@ -19,10 +19,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the replacement of data. After a crash at any step, the directory has the old or the new data, or is rejected. */
+@Tag("ci")
 class HeldMvDirectoryTest {
     private static final StorageEngine ENGINE = new MvStoreEngine();
     private static final String KEPT = "before-recovery-1";

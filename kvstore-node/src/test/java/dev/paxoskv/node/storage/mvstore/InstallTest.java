@@ -18,11 +18,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a crash during a state installation leaves the old state or the new state, each with its own log. */
+@Tag("ci")
 class InstallTest {
     private static final int STEPS = 30;
     private static final int APPLIED_STEPS = 20;

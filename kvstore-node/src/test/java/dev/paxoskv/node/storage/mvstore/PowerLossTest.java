@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * reported, and the directory stays readable and writable. For more images:
  * {@code -Dpaxoskv.storage.images=10000 -Dpaxoskv.storage.seed=1000}.
  */
+@Tag("ci")
 class PowerLossTest {
     private static final int IMAGES = Integer.getInteger("paxoskv.storage.images", Tier.size(300, 600));
     private static final long SEED = Long.getLong("paxoskv.storage.seed", 1);

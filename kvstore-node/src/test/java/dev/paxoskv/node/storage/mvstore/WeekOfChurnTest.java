@@ -26,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>Properties: {@code churn.hours}, and {@code churn.rate} for the average number of new pods in a second.
  */
+@Tag("ci")
 class WeekOfChurnTest {
     private static final int HOURS = Integer.getInteger("churn.hours", Tier.size(7, 7 * 24));
     private static final int RATE = Integer.getInteger("churn.rate", 1);

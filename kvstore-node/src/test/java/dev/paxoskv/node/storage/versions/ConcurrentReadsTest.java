@@ -7,11 +7,13 @@ import dev.paxoskv.node.statemachine.store.StateView;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Readers in real threads see their view whole, while the applier overwrites, deletes, rolls back and compacts. */
 @Timeout(120)
+@Tag("ci")
 class ConcurrentReadsTest {
     private static final int KEYS = 700;
     private static final byte[] FIRST_KEY = {};

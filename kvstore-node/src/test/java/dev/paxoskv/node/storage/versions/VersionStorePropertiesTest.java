@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the store with a plain map of all versions, with open views, rollbacks, compaction, restarts and caches of all sizes.
  * The system property {@code paxoskv.packed.seeds} sets the number of seeds.
  */
+@Tag("ci")
 class VersionStorePropertiesTest {
     private static final long MINUTE = 60_000_000_000L;
     private static final byte[] FIRST_KEY = {};

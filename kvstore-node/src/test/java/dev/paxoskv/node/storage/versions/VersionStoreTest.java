@@ -19,9 +19,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how many bytes the store reads, and cases that random commands do not reach. Each change has its own revision. */
+@Tag("ci")
 class VersionStoreTest {
     private static final long MINUTE = 60_000_000_000L;
     private static final byte[] FIRST_KEY = {};

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the definitions of the resources. The installed files must match the classes, and the definitions must reject
  * invalid resources. {@code -Dgolden.update=true} updates the files.
  */
+@Tag("ci")
 class ResourceDefinitionTest {
 
     private static final ObjectMapper YAML = new YAMLMapper();

@@ -1,0 +1,42 @@
+# shellcheck shell=bash
+# Selects and runs the tests of a part of the full tier, for .ci/run. The table is .ci/parts.
+
+# Prints a line "PART MODULE CLASS" for each test class.
+test_classes() {
+  find kvstore-* -name target -prune -o -path '*/src/test/java/*' \( -name '*Test.java' -o -name '*IT.java' \) -print |
+    awk 'NR == FNR { if (NF && !/^#/) { part[++parts] = $1; pattern[parts] = $2 } next }
+      { sub(/\.java$/, ""); for (i = 1; $0 !~ pattern[i]; i++); sub("/src/test/java/", " "); print part[i], $0 }' .ci/parts -
+}
+
+# Argument: optionally, how the name of a class of the part must end.
+part_names() {
+  test_classes | awk -v ending="${1:-}$" '$3 ~ ending { print $1 }' | sort -u
+}
+
+# Parts share one build, because each new package also needs new AOT caches.
+build_for_parts() {
+  local stamp=kvstore-node/target/built-for-parts
+  if [ ! -e "$stamp" ] || [ -n "$(find pom.xml kvstore-* \( -name target -o -name __pycache__ \) -prune -o \
+    \( -name pom.xml -o -path '*/src/main/*' -o -path '*/src/test/java/*' \) -newer "$stamp" -print)" ]; then
+    maven -DskipTests package
+    touch "$stamp"
+  fi
+}
+
+run_part() {
+  local classes units integration modules options=()
+  classes=$(test_classes | grep "^$1 .*${NATIVE_PAXOSKV:+IT}$") || {
+    echo "The part $1 has no test of the native executable."
+    return
+  }
+  units=$(awk '/Test$/ { print $3 }' <<<"$classes" | paste -s -d, -)
+  integration=$(awk '/IT$/ { print $3 }' <<<"$classes" | paste -s -d, -)
+  modules=$(awk '{ print $2 }' <<<"$classes" | sort -u | paste -s -d, -)
+  case $1 in
+    rest) options=(-Pone-compiler -Dtest.forks=1) ;; # Quarkus tests share an index file
+    node | operator) options=(-Pone-compiler) ;;
+  esac
+  maven verify -Pfull,edit -Dquarkus.build.skip --projects "$modules" ${options[@]+"${options[@]}"} \
+    -Dtest="${units:-NoTest}" -Dsurefire.failIfNoSpecifiedTests=false \
+    -Dit.test="${integration:-NoIT}" -Dfailsafe.failIfNoSpecifiedTests=false
+}

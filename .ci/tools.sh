@@ -1,0 +1,85 @@
+# shellcheck shell=bash
+# Installs the tools of .ci/run, from Debian or into target/.
+
+# Installs a Debian package if its command is missing. Arguments: the command and the package.
+install_package() {
+  command -v "$1" >/dev/null || { apt-get update && apt-get install --yes --no-install-recommends "$2"; } >/dev/null
+}
+
+install_linters() {
+  install_package shellcheck shellcheck
+  python3 -m venv target/linters
+  target/linters/bin/pip install --quiet --disable-pip-version-check --requirement .ci/requirements.txt
+  install_node
+  install_go
+  install_actionlint
+  cp .ci/package.json target/linters/
+  npm install --prefix target/linters --ignore-scripts --no-audit --no-fund --loglevel error >/dev/null
+}
+
+# ESLint needs Node.js 20.19, which is newer than that of Debian 12.
+install_node() {
+  PATH=$PWD/target/node/bin:$PATH
+  { command -v npm && node --eval 'process.exit(process.features.require_module ? 0 : 1)'; } >/dev/null ||
+    micromamba create --yes --quiet --prefix "$PWD/target/node" --channel conda-forge nodejs=24
+}
+
+install_go() {
+  PATH=$PWD/target/go/bin:$PATH
+  { command -v gofmt && go -C kvstore-node/src/bench/suites/etcd list -m; } >/dev/null 2>&1 ||
+    micromamba create --yes --quiet --prefix "$PWD/target/go" --channel conda-forge 'go-nocgo>=1.26'
+}
+
+install_actionlint() {
+  PATH=$PATH:$PWD/target/actionlint/bin
+  command -v actionlint >/dev/null ||
+    micromamba create --yes --quiet --prefix "$PWD/target/actionlint" --channel conda-forge actionlint=1.7.12
+}
+
+# Debian's and conda-forge's etcd 3.4 is too old.
+build_etcd() (
+  mkdir -p target/etcd && cd target/etcd && echo "module tools" >go.mod &&
+    go get go.etcd.io/etcd/server/v3@v3.7.4 go.etcd.io/etcd/etcdctl/v3@v3.7.4 go.etcd.io/etcd/etcdutl/v3@v3.7.4 &&
+    go build -o bin/etcd go.etcd.io/etcd/server/v3 &&
+    go build -o bin/etcdutl go.etcd.io/etcd/etcdutl/v3 &&
+    go build -o bin/etcdctl go.etcd.io/etcd/etcdctl/v3
+)
+
+install_patroni() {
+  PATH=$PATH:$PWD/target/postgresql/bin:$PWD/target/patroni/bin
+  command -v initdb >/dev/null ||
+    micromamba create --yes --quiet --prefix "$PWD/target/postgresql" --channel conda-forge postgresql || return
+  command -v patroni >/dev/null || {
+    python3 -m venv target/patroni &&
+      target/patroni/bin/pip install --quiet --disable-pip-version-check 'patroni[etcd3]' psycopg2-binary
+  }
+}
+
+skip() {
+  echo "$1 are skipped: $2 cannot be installed" >&2
+}
+
+# The tests of the full tier are skipped if their tool is missing.
+install_tools_of_full_tier() {
+  install_go
+  PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/kubernetes/bin:$PWD/target/etcd/bin
+  command -v weed >/dev/null ||
+    micromamba create --yes --quiet --prefix "$PWD/target/seaweedfs" --channel conda-forge seaweedfs ||
+    skip "tests with an S3 server" "weed (SeaweedFS)"
+  command -v "${KUBE_APISERVER:-kube-apiserver}" >/dev/null ||
+    micromamba create --yes --quiet --prefix "$PWD/target/kubernetes" --channel conda-forge kubernetes-server=1.34.3 ||
+    skip "tests with the API server of Kubernetes" kube-apiserver
+  { command -v etcd && command -v etcdctl && command -v etcdutl; } >/dev/null || build_etcd 2>target/etcd.log ||
+    skip "tests with etcd and etcdctl" "etcd (see target/etcd.log)"
+  install_package nft nftables || skip "tests of network faults" nftables
+  install_package nginx nginx || skip "tests behind nginx" nginx
+  install_package haproxy haproxy || skip "tests behind HAProxy" haproxy
+  install_patroni || skip "tests with Patroni" "Patroni or PostgreSQL"
+  { install_package gcc build-essential && install_package spin spin; } || skip "checks of the models" Spin
+  install_package zsh zsh || skip "tests of the completion in zsh" zsh
+  install_package fish fish || skip "tests of the completion in fish" fish
+}
+
+install_browser() {
+  { install_package chromium chromium && install_package chromedriver chromium-driver; } || skip "tests of the web console" Chromium
+}
