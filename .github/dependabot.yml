@@ -1,0 +1,51 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directories: [/, /deploy/images, /kvstore-node/clients/examples/java-client]
+    schedule: {interval: weekly}
+    open-pull-requests-limit: 15
+    groups:
+      patches:
+        update-types: [patch]
+        exclude-patterns: ["com.h2database:*"] # the storage depends on its format
+    # These need Netty 4.2 or Vert.x 5, so they can only come with a new Quarkus.
+    ignore:
+      - {dependency-name: "io.netty:*", versions: ["[4.2,)"]}
+      - {dependency-name: "io.vertx:*", versions: ["[5,)"]}
+      - {dependency-name: "io.grpc:*", versions: ["[1.83,)"]}
+      - {dependency-name: "io.etcd:*", versions: ["[0.8.6,)"]}
+
+  - package-ecosystem: docker
+    directories: [/deploy/images/base]
+    schedule: {interval: weekly}
+    ignore:
+      - {dependency-name: "*", update-types: ["version-update:semver-major"]}
+
+  - package-ecosystem: github-actions
+    directories: [/, /.github/actions/prepare]
+    schedule: {interval: monthly}
+    groups:
+      actions: {patterns: ["*"]}
+
+  - package-ecosystem: gomod
+    directories:
+      - /kvstore-node/clients/examples/go
+      - /kvstore-node/src/bench/clients/go
+      - /kvstore-node/src/bench/clients/kubernetes
+      - /kvstore-node/src/bench/suites/envtest
+      - /kvstore-node/src/bench/suites/etcd
+    schedule: {interval: monthly}
+    groups:
+      go: {patterns: ["*"]}
+
+  - package-ecosystem: npm
+    directories: [/.ci, /kvstore-node/src/bench/clients/node]
+    schedule: {interval: monthly}
+    groups:
+      npm: {patterns: ["*"]}
+
+  - package-ecosystem: pip
+    directories: [/.ci, /kvstore-node/clients/python]
+    schedule: {interval: monthly}
+    groups:
+      python: {patterns: ["*"]}
