@@ -68,6 +68,10 @@
                 <includes>quarkus-run.jar,app/**,quarkus/**</includes>
               </path>
               <path>
+                <from>${module}/target/licenses</from>
+                <into>${home}</into>
+              </path>
+              <path>
                 <from>${module}/src/main/jib</from>
                 <into>/</into>
               </path>

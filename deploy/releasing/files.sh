@@ -4,8 +4,18 @@
 # pack DIRECTORY FILE: the modes of the files and their owners do not depend on this machine.
 pack() {
   chmod -R u=rwX,go=rX "$work/$1"
-  tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -czf "$out/$2" "$1"
+  (cd "$work" && find "$1" | LC_ALL=C sort) >"$work/files"
+  case $(tar --version) in
+    bsdtar*) user=--uid group=--gid ;; # macOS
+    *) user=--owner group=--group ;;
+  esac
+  COPYFILE_DISABLE=1 tar -czf "$out/$2" "$user=0" "$group=0" --numeric-owner --no-xattrs --no-recursion \
+    -C "$work" -T "$work/files"
   rm -rf "${work:?}/$1"
+}
+
+sha256() {
+  if command -v shasum >/dev/null && [ "$(uname -s)" != Linux ]; then shasum -a 256 "$@"; else sha256sum "$@"; fi
 }
 
 fix_times() { find "$work/$1" -exec touch -h -d 2026-01-01T00:00:00Z {} +; }
@@ -15,7 +25,8 @@ fix_times() { find "$work/$1" -exec touch -h -d 2026-01-01T00:00:00Z {} +; }
 create_home() {
   home=$work/$1
   mkdir -p "$home/bin"
-  cp -R "$root/deploy/systemd" "$root/LICENSE" "$home"
+  cp -R "$root/deploy/systemd" "$root/kvstore-node/target/licenses"/* "$home" ||
+    fail "the license notices are missing; run the step compile"
 }
 
 copy_program() {
@@ -54,6 +65,8 @@ pack_bundle() {
 pack_executable() {
   create_home "paxoskv-$version-native"
   cp "$root/kvstore-node/target/paxoskv" "$home/bin" || fail "the executable is missing; run the step native-compile"
+  cp "$root/kvstore-node/target/paxoskv-native-image-source-jar/JAVA-NOTICES.txt" "$home" ||
+    fail "the license notices of Java are missing; run the step native-compile"
   ln -s paxoskv "$home/bin/etcd"
   fix_times "paxoskv-$version-native"
   pack "paxoskv-$version-native" "paxoskv-$version-native-linux-$machine.tar.gz"
@@ -68,6 +81,7 @@ pack_kubernetes_files() {
     (cd "$root/helm" && grep -rlF "$published/" "$chart") | while read -r file; do
       with_repository "$root/helm/$file" >"$work/$file"
     done
+    cp "$root/LICENSE" "$work/$chart"
     fix_times "$chart"
     pack "$chart" "$chart-$version.tgz"
   done
@@ -85,11 +99,16 @@ pack_clients() {
   client=paxoskv-client-$maven_version
   (cd "$root/kvstore-node/clients/java/target" && cp "$client.jar" "$client-sources.jar" "$out" &&
     cp .flattened-pom.xml "$out/$client.pom") || fail "the Java client is missing; run the step compile"
-  if python3 -m pip --version >/dev/null 2>&1; then
+  rm -f "$out"/*.whl
+  # The system's pip may build with an old setuptools, which ignores pyproject.toml and creates an empty wheel.
+  if python3 -m venv "$work/venv" >/dev/null 2>&1; then python=$work/venv/bin/python; else python=python3; fi
+  if "$python" -m pip --version >/dev/null 2>&1; then
     # pip leaves files beside the sources.
     cp -R "$root/kvstore-node/clients/python" "$work"
-    python3 -m pip wheel --quiet --disable-pip-version-check --no-deps --wheel-dir "$out" "$work/python" ||
+    "$python" -m pip wheel --quiet --disable-pip-version-check --no-deps --wheel-dir "$out" "$work/python" ||
       fail "pip could not build the Python client; see above"
+    [ -r "$out/paxoskv-$version-py3-none-any.whl" ] ||
+      fail "pip created a wheel with a wrong name; install Python's module venv, or update pip and setuptools"
   else
     warn "the Python client is left out, because python3 or pip is missing"
   fi
@@ -97,7 +116,7 @@ pack_clients() {
 
 # The files may be from an earlier run, with other options.
 require_publishable_files() {
-  (cd "$out" && sha256sum --quiet --check SHA256SUMS) || fail "the files do not match their checksums"
+  (cd "$out" && sha256 --quiet --check SHA256SUMS) || fail "the files do not match their checksums"
   [ -r "$out/paxoskv-client-$version.jar" ] || fail "the files are of a snapshot or of another version; build them again"
   grep -qF "image: $repository/paxoskv-operator:$version" "$out/install.yaml" ||
     fail "the files name another repository; build them with --repository $repository"

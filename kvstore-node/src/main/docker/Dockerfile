@@ -10,6 +10,7 @@ FROM ${BASE}
 # Files that change rarely come first, so that their layers are reused.
 RUN mkdir -p /var/lib/paxoskv && chown 10001:10001 /var/lib/paxoskv && chmod 0750 /var/lib/paxoskv
 COPY target/quarkus-app/lib/ /opt/paxoskv/lib/
+COPY target/licenses/ /opt/paxoskv/
 COPY src/main/jib/ /
 COPY target/quarkus-app/quarkus-run.jar /opt/paxoskv/
 COPY target/quarkus-app/quarkus/ /opt/paxoskv/quarkus/

@@ -9,6 +9,7 @@ FROM ${BASE}
 
 # Files that change rarely come first, so that their layers are reused.
 COPY target/quarkus-app/lib/ /opt/paxoskv-operator/lib/
+COPY target/licenses/ /opt/paxoskv-operator/
 COPY src/main/jib/ /
 COPY target/quarkus-app/quarkus-run.jar /opt/paxoskv-operator/
 COPY target/quarkus-app/quarkus/ /opt/paxoskv-operator/quarkus/

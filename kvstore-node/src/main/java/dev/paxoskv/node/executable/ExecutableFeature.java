@@ -45,6 +45,9 @@ public final class ExecutableFeature implements Feature {
             throw new IllegalStateException(
                     "the executable keeps this encoding for file names: build with LC_ALL=C.UTF-8");
         }
+        ImageBuilder builder = ImageBuilder.ofProcess();
+        builder.requireSupported();
+        builder.writeNotices(Path.of("JAVA-NOTICES.txt")); // in target/paxoskv-native-image-source-jar
         RuntimeClassInitialization.initializeAtRunTime("dev.paxoskv.node", "dev.paxoskv.client");
         List<String> names = access.getApplicationClassPath().stream()
                 .filter(entry -> entry.toString().endsWith(".jar"))

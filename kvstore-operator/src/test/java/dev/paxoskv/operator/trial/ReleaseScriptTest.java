@@ -2,6 +2,7 @@ package dev.paxoskv.operator.trial;
 
 import static dev.paxoskv.operator.trial.BuildVersion.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,8 @@ class ReleaseScriptTest {
                 .built("kvstore-node/clients/java/target/" + CLIENT + ".jar")
                 .built("kvstore-node/clients/java/target/" + CLIENT + "-sources.jar")
                 .built("kvstore-node/clients/java/target/.flattened-pom.xml")
+                .built("kvstore-node/target/licenses/LICENSE")
+                .built("kvstore-node/target/licenses/LIBRARY-NOTICES.txt")
                 .built("kvstore-node/target/bom.json")
                 .built("kvstore-operator/target/bom.json");
         for (String file : List.of("app/node.jar", "lib/main/lib.jar", "quarkus/code.jar", "quarkus-run.jar")) {
@@ -111,7 +114,8 @@ class ReleaseScriptTest {
                 .allMatch(call -> call.contains(":buildTar -P") && call.contains(" -Dtag=" + VERSION));
         assertThat(run.output()).contains("amd64 get no AOT cache", "the Python client is left out");
         assertThat(output("tar", "-tzf", "paxoskv-operator-" + VERSION + ".tgz"))
-                .contains("paxoskv-operator/Chart.yaml");
+                .contains("paxoskv-operator/Chart.yaml", "paxoskv-operator/LICENSE");
+        assertThat(run.callsWith("-Dsbom")).hasSize(1);
     }
 
     @Test
@@ -140,7 +144,8 @@ class ReleaseScriptTest {
     }
 
     private StubbedCopy withExecutable() throws IOException {
-        StubbedCopy copy = copy().built("kvstore-node/target/paxoskv");
+        StubbedCopy copy = copy().built("kvstore-node/target/paxoskv")
+                .built("kvstore-node/target/paxoskv-native-image-source-jar/JAVA-NOTICES.txt");
         assertThat(directory.resolve("kvstore-node/target/paxoskv").toFile().setExecutable(true))
                 .isTrue();
         return copy;
@@ -160,8 +165,62 @@ class ReleaseScriptTest {
         assertThat(output("sh", "-c", "tar -tvzf *-native-linux-*.tar.gz"))
                 .anyMatch(line -> line.startsWith("-rwxr-xr-x") && line.endsWith(VERSION + "-native/bin/paxoskv"))
                 .anyMatch(line -> line.endsWith("/bin/etcd -> paxoskv"))
+                .anyMatch(line -> line.endsWith("-native/LICENSE"))
+                .anyMatch(line -> line.endsWith("-native/LIBRARY-NOTICES.txt"))
+                .anyMatch(line -> line.endsWith("-native/JAVA-NOTICES.txt"))
                 .anyMatch(line -> line.endsWith("/systemd/paxoskv.service"));
         assertThat(release().resolve("SHA256SUMS")).content().contains("-native-linux-");
+    }
+
+    @Test
+    void builderImageNeedsAnEngineButNoGraalVm() throws IOException {
+        String[] options = "--native --no-images --builder mandrel --steps native-compile".split(" ", -1);
+        StubbedCopy copy = copy();
+        assertThat(copy.runFile(SCRIPT, options).output()).contains("--builder needs docker or podman");
+
+        assertThat(copy.withTools("docker").runFile(SCRIPT, options).callsWith("-Dnative"))
+                .singleElement()
+                .asString()
+                .contains("container-build=true", "builder-image=mandrel", "runtime=docker", "LC_ALL=C.UTF-8");
+    }
+
+    @Test
+    void tarOfMacOsPacksTheSameFiles() throws IOException {
+        assumeTrue(Files.exists(Path.of("/usr/bin/bsdtar")), "skipped: bsdtar is not installed");
+        String listing = "for file in *gz; do tar -tvzf $file; done";
+        StubbedCopy copy = copy();
+        assertThat(copy.runFile(SCRIPT, "--steps", "packages").exitCode()).isZero();
+        List<String> ofGnu = output("sh", "-c", listing + "; rm *gz");
+
+        Run run = copy.withScript("bin/tar", "exec /usr/bin/bsdtar \"$@\"").runFile(SCRIPT, "--steps", "packages");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(output("sh", "-c", listing))
+                .isEqualTo(ofGnu)
+                .doesNotHaveDuplicates()
+                .allMatch(line -> line.contains(" 0/0 "));
+    }
+
+    /** The pip of Ubuntu 22.04 creates an empty wheel, except in a virtual environment. */
+    @Test
+    void wheelIsBuiltInVirtualEnvironmentOrRejectedIfItIsWrong() throws IOException {
+        String wheel = "paxoskv-" + VERSION + "-py3-none-any.whl";
+        StubbedCopy copy = copy().built("kvstore-node/clients/python/pyproject.toml")
+                .withTools("ensurepip")
+                .withScript("bin/python3", """
+                    case "$0 $*" in
+                      *"-m venv "*) ensurepip && mkdir -p "$3/bin" && cp "$0" "$3/bin/python" ;;
+                      */venv/*" wheel "*) touch "%1$s/%2$s" ;;
+                      *" wheel "*) touch "%1$s/UNKNOWN-0.0.0-py3-none-any.whl" ;;
+                    esac
+                    """.formatted(release(), wheel));
+        assertThat(copy.runFile(SCRIPT, "--steps", "packages").exitCode()).isZero();
+        assertThat(release().resolve(wheel)).exists();
+
+        Run without = copy.failing("ensurepip").runFile(SCRIPT, "--steps", "packages");
+
+        assertThat(without.exitCode()).isOne();
+        assertThat(without.output()).contains("a wheel with a wrong name");
     }
 
     @Test
@@ -282,7 +341,12 @@ class ReleaseScriptTest {
     void invalidOptionsKeepTheLastRelease() throws IOException {
         StubbedCopy copy = copy().built("target/release/SHA256SUMS");
         for (String options : List.of(
-                "--steps image", "--steps push", "--steps ", "--repository https://a", "--repository a --push b")) {
+                "--builder b",
+                "--steps image",
+                "--steps push",
+                "--steps ",
+                "--repository https://a",
+                "--repository a --push b")) {
             assertThat(copy.runFile(SCRIPT, options.split(" ", -1)).exitCode())
                     .as(options)
                     .isEqualTo(2);
@@ -304,6 +368,7 @@ class ReleaseScriptTest {
         Set<String> images = new HashSet<>();
         for (String file : List.of(
                 "deploy/images/pom.xml",
+                "deploy/images/base/Dockerfile",
                 "kvstore-node/src/main/docker/Dockerfile",
                 "kvstore-operator/src/main/docker/Dockerfile")) {
             Matcher base = image.matcher(Files.readString(Path.of("..", file)));

@@ -39,6 +39,7 @@ final class StubbedCopy {
             "sh",
             "sha256sum",
             "sleep",
+            "sort",
             "tar",
             "touch",
             "tr",
