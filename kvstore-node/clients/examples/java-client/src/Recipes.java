@@ -23,8 +23,10 @@ public final class Recipes {
                 case "register" -> repeat(() -> Registration.keep(kv));
                 case "cache" -> repeat(() -> Cache.follow(kv));
                 case "observe" -> repeat(() -> Observer.follow(kv));
+                case "watch" -> Changes.print(kv);
                 case "retry" -> Retry.increment(kv, "counter");
-                default -> throw new IllegalArgumentException("usage: Recipes lock|elect|register|cache|observe|retry");
+                default ->
+                    throw new IllegalArgumentException("usage: Recipes lock|elect|register|cache|observe|watch|retry");
             }
         }
     }

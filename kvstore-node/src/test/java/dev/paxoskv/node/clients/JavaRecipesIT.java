@@ -104,7 +104,9 @@ class JavaRecipesIT {
     private void runRecipes(PaxosKvClient kv, Member leader) throws Exception {
         FencedLock held = kv.tryLock("locks/report", PATIENCE).orElseThrow();
         Recipe cache = start("cache").await("{}");
+        Recipe changes = start("watch").await("watching");
         Recipe service = start("register").await("registered");
+        changes.await("put services/web/instance-" + service.process().pid());
         Recipe elected = start("elect").await("leading");
         Recipe observer = start("observe").await("instance-" + elected.process().pid() + " leads");
         Recipe candidate = start("elect");

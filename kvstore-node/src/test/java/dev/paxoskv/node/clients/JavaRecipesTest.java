@@ -41,7 +41,7 @@ class JavaRecipesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Cache", "Observer", "Retry"})
+    @ValueSource(strings = {"Cache", "Changes", "Lock", "Observer", "Registration", "Retry"})
     void theManualShowsTheCodeThatIsTested(String recipe) throws IOException {
         String source = Files.readString(EXAMPLES.resolve("java-client/src/" + recipe + ".java"));
         String methods = source.substring(source.indexOf("    static "), source.lastIndexOf('}'));
