@@ -35,19 +35,29 @@
 
     <quarkus.version>3.33.2</quarkus.version>
     <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>
-    <!-- Newer than in Quarkus' BOM, because they fix known vulnerabilities: src-docs/contributing.md, "Dependencies". -->
-    <!-- Fixes CVE-2026-50559. -->
+
+    <!-- Newer than in Quarkus' BOM. Each names a vulnerability of the BOM's version, or another reason. -->
+    <!-- CVE-2026-50559. -->
     <quarkus-vertx-http.version>3.33.2.1</quarkus-vertx-http.version>
+    <!-- CVE-2026-47244. -->
     <netty.version>4.1.141.Final</netty.version>
+    <!-- It follows Netty, whose internals it uses: this version is built with Netty 4.1.140. -->
     <vertx.version>4.5.36</vertx.version>
+    <!-- CVE-2026-54513. -->
     <jackson.version>2.21.9</jackson.version>
+    <!-- CVE-2026-8763. -->
     <bouncycastle.version>1.87</bouncycastle.version>
-    <!-- The last version for Netty 4.1, which Vert.x 4 uses. -->
+    <!-- CVE-2026-47244. Version 1.83 needs Netty 4.2, but Vert.x 4 uses 4.1. -->
     <grpc.version>1.82.4</grpc.version>
-    <guava.version>33.7.2-jre</guava.version>
+    <!-- CVE-2026-118042. -->
+    <guava.version>33.8.0-jre</guava.version>
+    <!-- CVE-2026-40984. -->
     <micrometer.version>1.16.9</micrometer.version>
+    <!-- CVE-2026-9563. -->
     <parsson.version>1.1.9</parsson.version>
+    <!-- CVE-2026-111497. -->
     <brotli4j.version>1.24.0</brotli4j.version>
+
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
     <!-- The last version for Vert.x 4, which Quarkus 3.33 uses. Version 0.8.6 needs Vert.x 5. -->
     <jetcd.version>0.8.5</jetcd.version>
@@ -81,6 +91,7 @@
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <dependency-plugin.version>3.7.0</dependency-plugin.version>
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
+    <exec-plugin.version>3.6.3</exec-plugin.version>
     <flatten-plugin.version>1.7.3</flatten-plugin.version>
     <jar-plugin.version>3.5.0</jar-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
@@ -494,6 +505,31 @@
             </execution>
           </executions>
         </plugin>
+        <!-- The license notices for tarballs and images: target/licenses. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>${exec-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>license-notices</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <configuration>
+                <executable>${java.home}/bin/java</executable>
+                <arguments>
+                  <argument>-XX:TieredStopAtLevel=1</argument>
+                  <argument>../deploy/licenses/Notices.java</argument>
+                  <argument>..</argument>
+                  <argument>${project.build.directory}/licenses</argument>
+                  <classpath/>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <!-- The software bill of materials: target/bom.json, also installed and deployed with the module. -->
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -501,6 +537,7 @@
           <version>${cyclonedx-plugin.version}</version>
           <configuration>
             <outputFormat>json</outputFormat>
+            <includeProvidedScope>false</includeProvidedScope>
             <includeTestScope>false</includeTestScope>
           </configuration>
           <executions>

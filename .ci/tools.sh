@@ -3,7 +3,9 @@
 
 # Installs a Debian package if its command is missing. Arguments: the command and the package.
 install_package() {
-  command -v "$1" >/dev/null || { apt-get update && apt-get install --yes --no-install-recommends "$2"; } >/dev/null
+  local apt=(apt-get)
+  [ "$EUID" = 0 ] || apt=(sudo --non-interactive apt-get)
+  command -v "$1" >/dev/null || { "${apt[@]}" update && "${apt[@]}" install --yes --no-install-recommends "$2"; } >/dev/null
 }
 
 install_linters() {
@@ -55,8 +57,10 @@ install_patroni() {
   }
 }
 
+# The workflow sets REQUIRE_TOOLS, so that it does not pass without these tests.
 skip() {
   echo "$1 are skipped: $2 cannot be installed" >&2
+  [ -z "${REQUIRE_TOOLS:-}" ] || exit 1
 }
 
 # The tests of the full tier are skipped if their tool is missing.
@@ -76,6 +80,7 @@ install_tools_of_full_tier() {
   install_package haproxy haproxy || skip "tests behind HAProxy" haproxy
   install_patroni || skip "tests with Patroni" "Patroni or PostgreSQL"
   { install_package gcc build-essential && install_package spin spin; } || skip "checks of the models" Spin
+  install_package bsdtar libarchive-tools || skip "tests with the tar of macOS" bsdtar
   install_package zsh zsh || skip "tests of the completion in zsh" zsh
   install_package fish fish || skip "tests of the completion in fish" fish
 }
