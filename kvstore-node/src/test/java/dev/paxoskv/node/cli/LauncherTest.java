@@ -104,6 +104,39 @@ class LauncherTest {
         assertThat(inTheImage("", "version")).doesNotContain("-XX:-UsePerfData");
     }
 
+    private Path install(String directory) throws Exception {
+        file(directory + "/quarkus-run.jar", "");
+        file(directory + "/bin/paxoskv", Files.readString(copy.resolve(ENTRY_POINT)));
+        return copy.resolve(directory + "/bin/paxoskv");
+    }
+
+    @Test
+    void warnsIfTheEnvironmentSelectsAnotherInstallation() throws Exception {
+        Path launcher = install("new");
+        Files.createSymbolicLink(copy.resolve("current"), copy.resolve("new"));
+
+        List<String> stale =
+                launch(Map.of("PAXOSKV_HOME", "old"), launcher, "version").lines();
+
+        assertThat(stale.getFirst())
+                .contains("warning: PAXOSKV_HOME selects the program in old")
+                .endsWith("/new");
+        assertThat(stale).endsWith("old/quarkus-run.jar", "version");
+        for (String same : List.of("", "new/", "current")) {
+            assertThat(launch(Map.of("PAXOSKV_HOME", same), launcher, "version").lines())
+                    .noneMatch(line -> line.contains("PAXOSKV_HOME"));
+        }
+        assertThat(inTheImage("", "version")).noneMatch(line -> line.contains("PAXOSKV_HOME"));
+    }
+
+    @Test
+    void explainsThatItsPathMustHaveNoColon() throws Exception {
+        Run run = launch(install("12:30"), "version");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(run.lines()).singleElement().asString().contains("has a colon", "12:30");
+    }
+
     @Test
     void aLinkNamedEtcdStartsANode() throws Exception {
         Path link = Files.createSymbolicLink(copy.resolve("etcd"), copy.resolve(ENTRY_POINT));
