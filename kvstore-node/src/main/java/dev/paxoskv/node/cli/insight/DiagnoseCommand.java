@@ -60,6 +60,7 @@ public final class DiagnoseCommand extends ClientCommand {
             console.out().println();
             console.out().println(summary(status));
             space(status).ifPresent(console.out()::println);
+            console.out().println(archive(status));
             Stream.concat(status.alarms().stream(), status.notices().stream())
                     .forEach(alarm -> console.out().println(problem(alarm) + "\n  " + Cells.text(alarm.action())));
             printEvents(diagnosis.judge());
@@ -130,6 +131,17 @@ public final class DiagnoseCommand extends ClientCommand {
                                 Cells.bytes(shares.dataBytes()),
                                 Cells.bytes(shares.historyBytes()),
                                 Cells.bytes(shares.logBytes())));
+    }
+
+    /** No alarm covers an archiver that has never started, because the members cannot know that one should run. */
+    static String archive(StatusReport status) {
+        return status.members().stream()
+                .flatMap(member -> Stream.ofNullable(member.status()))
+                .flatMap(own -> Stream.ofNullable(own.report().archiver()))
+                .map(MemberStatus.Archiver::seenMillisAgo)
+                .min(Comparator.naturalOrder())
+                .map(millis -> "Archive: an archiver reported " + millis / 1000 + " s ago")
+                .orElse("Archive: no reachable member knows an archiver. If you have set one up, check its log.");
     }
 
     static String summary(StatusReport status) {

@@ -116,7 +116,9 @@ class AllEndpointsTest {
         CommandLineRun run = run("diagnose");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(run.text()).contains("Cluster ok", first.url() + " gave no report: cannot connect");
+        assertThat(run.text())
+                .contains(
+                        "Cluster ok", "Archive: no reachable member", first.url() + " gave no report: cannot connect");
     }
 
     @ParameterizedTest

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.TimelineReport;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.client.OutputJson;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The events that {@code diagnose} prints. */
+/** The lines that {@code diagnose} prints. */
 class DiagnoseCommandTest {
     @ParameterizedTest
     @CsvSource({
@@ -36,5 +38,20 @@ class DiagnoseCommandTest {
                         Wire.read(timeline, TimelineReport.class).events()))
                 .hasSize(13)
                 .contains("    To undo: paxoskv revert " + arguments);
+    }
+
+    @Test
+    void saysWhetherAnArchiverHasReported() {
+        ObjectNode status = OutputJson.object();
+        ArrayNode members = status.putArray("members");
+        members.addObject();
+        members.addObject().putObject("status");
+        assertThat(DiagnoseCommand.archive(Wire.read(status, StatusReport.class)))
+                .contains("no reachable member knows an archiver");
+
+        members.addObject().putObject("status").putObject("archiver").put("seen_millis_ago", "90000");
+        members.addObject().putObject("status").putObject("archiver").put("seen_millis_ago", "2000");
+        assertThat(DiagnoseCommand.archive(Wire.read(status, StatusReport.class)))
+                .endsWith("reported 2 s ago");
     }
 }
