@@ -59,14 +59,20 @@ record Target(Store store) implements Cutover.NewStore {
 
     /** Blocks all cut-overs for good. Everybody can read the reason, so only the details may name keys. */
     CommandFailure giveUp(String reason, List<String> details) {
-        report(FollowReport.newBuilder().setFailure(reason));
+        store.call(
+                FollowGrpc.getReportMethod(),
+                FollowReport.newBuilder().setFailure(reason).build());
         return new CommandFailure(
                 ExitCode.CONFLICT,
                 unusable(reason) + details.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
     }
 
+    /** Does nothing if a cut-over has made the cluster live meanwhile. */
     void report(FollowReport.Builder report) {
-        store.call(FollowGrpc.getReportMethod(), report.build());
+        var _ = conditionally(
+                FollowGrpc.getReportMethod(),
+                report.build(),
+                now -> Stage.of(now).isLive());
     }
 
     @Override

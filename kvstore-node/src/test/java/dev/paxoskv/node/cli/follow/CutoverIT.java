@@ -19,6 +19,7 @@ import dev.paxoskv.etcd.CopiedPut;
 import dev.paxoskv.etcd.CopiedRevision;
 import dev.paxoskv.etcd.FollowGrpc;
 import dev.paxoskv.etcd.FollowPhase;
+import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.Permission;
 import dev.paxoskv.node.cli.CommandLineRun;
@@ -152,6 +153,22 @@ class CutoverIT {
 
             stores.cutOver(0, "true");
             assertLive(stores);
+        }
+    }
+
+    @Test
+    void reportThatArrivesAfterTheCutoverIsNoFailure() throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, false)) {
+            stores.start();
+            stores.cutOver(0, "true");
+            try (Store cluster = Store.of(CommandLine.populateCommand(
+                    new EndpointOptions(), stores.targetOptions().toArray(String[]::new)))) {
+                Target target = new Target(cluster);
+
+                target.report(FollowReport.newBuilder().addObstacles("late"));
+
+                assertThat(target.status().getReport().getObstaclesList()).isEmpty();
+            }
         }
     }
 
