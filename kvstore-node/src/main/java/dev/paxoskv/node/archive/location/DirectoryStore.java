@@ -26,9 +26,14 @@ record DirectoryStore(Path root) implements ArchiveStore {
     @Override
     public List<String> directories() throws IOException {
         return entries(root).stream()
-                .filter(Files::isDirectory)
+                .filter(DirectoryStore::mayBeDirectory)
                 .map(path -> path.getFileName().toString())
                 .toList();
+    }
+
+    /** An entry that cannot be examined counts, so that its reader reports the cause and not a missing archive. */
+    private static boolean mayBeDirectory(Path entry) {
+        return Files.exists(entry) ? Files.isDirectory(entry) : !Files.notExists(entry);
     }
 
     @Override

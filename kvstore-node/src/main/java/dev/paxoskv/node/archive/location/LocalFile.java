@@ -4,7 +4,9 @@ import dev.paxoskv.node.archive.SnapshotOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 
 /** A snapshot in a file. */
@@ -16,8 +18,13 @@ record LocalFile(Path file) implements SnapshotLocation {
     }
 
     @Override
-    public boolean exists() {
-        return Files.exists(file);
+    public boolean exists() throws IOException {
+        try {
+            var _ = Files.readAttributes(file, BasicFileAttributes.class); // Files.exists hides all errors
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -300,7 +301,7 @@ final class LocalCluster {
     /** Returns the recorded nodes that are running, by index, without processes that reuse a recorded id. */
     private Map<Integer, ProcessHandle> running() {
         Map<Integer, ProcessHandle> running = new TreeMap<>();
-        if (Files.exists(processes)) {
+        if (!Files.notExists(processes)) {
             try {
                 List<String> lines = Files.readAllLines(processes);
                 for (int index = 0; index < lines.size(); index++) {
@@ -308,7 +309,7 @@ final class LocalCluster {
                     recorded(lines.get(index)).ifPresent(handle -> running.put(node, handle));
                 }
             } catch (IOException failure) {
-                throw new UncheckedIOException("cannot read " + processes, failure);
+                throw new CommandFailure(ExitCode.ERROR, "cannot read " + processes + ": " + Causes.of(failure));
             }
         }
         return running;

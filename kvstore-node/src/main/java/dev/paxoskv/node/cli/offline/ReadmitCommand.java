@@ -8,7 +8,6 @@ import dev.paxoskv.node.recovery.SavedStanding;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.storage.StorageException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -47,9 +46,7 @@ public final class ReadmitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!Files.isDirectory(directory)) {
-            throw new CommandFailure(ExitCode.ERROR, "there is no directory " + directory + "; check --data-dir");
-        }
+        ExistingDirectory.require(directory);
         Optional<String> reason;
         try {
             reason = SavedStanding.readmit(directory, StorageEngines.named(StorageEngines.DEFAULT), force);

@@ -85,9 +85,7 @@ public final class RecoverCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--cluster-id must differ from the id of the lost cluster, so that old nodes cannot join");
         }
-        if (!Files.isDirectory(directory)) {
-            throw new CommandFailure(ExitCode.ERROR, "there is no directory " + directory + "; check --data-dir");
-        }
+        ExistingDirectory.require(directory);
         try {
             StorageEngine storage = founding.engine();
             if (dryRun) {

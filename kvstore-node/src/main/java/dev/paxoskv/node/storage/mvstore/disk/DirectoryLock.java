@@ -36,7 +36,7 @@ public final class DirectoryLock implements AutoCloseable {
 
     /** Locks a directory against writers, without changing any file. */
     public static DirectoryLock shared(Path directory) {
-        if (!Files.exists(directory.resolve(FILE_NAME))) {
+        if (Files.notExists(directory.resolve(FILE_NAME))) {
             throw new StorageException(
                     directory.toAbsolutePath() + " is not a data directory of PaxosKV: it has no file " + FILE_NAME
                             + ". Use the data directory of a node.");
