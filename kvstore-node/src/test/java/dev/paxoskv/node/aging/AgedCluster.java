@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.CheapLogins;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.Program;
 import dev.paxoskv.node.cluster.TestCluster;
@@ -82,7 +83,7 @@ final class AgedCluster implements AutoCloseable {
         call(first, "PUT /api/v1/kv/" + FIXED_KEY, "value");
         call(first, "POST /api/v1/leases", "{'ttl': 1000000, 'id': '0000000000000001'}");
         call(first, "POST /api/v1/locks/" + HELD_LOCK, "{'lease': '0000000000000001'}");
-        call(first, "POST /api/v1/auth/users", "{'name': 'root', 'password': '" + PASSWORD + "'}");
+        CheapLogins.addUser(first.ports(), true, "root", PASSWORD);
         call(first, "PUT /api/v1/auth/users/root/roles/root", "");
         call(first, "POST /api/v1/auth/enable", "");
         token = json(first, "POST /api/v1/auth/login", LOGIN).required("token").asText();

@@ -41,18 +41,20 @@ final class AgingCheck {
                 .toList();
     }
 
-    /** Does the work, after a warm-up with all kinds of calls. Returns what is wrong afterwards. */
-    List<String> run(Work... phases) throws IOException {
+    /** Does a warm-up with all kinds of calls, the extra work, and the work in two halves. Returns what is wrong afterwards. */
+    List<String> run(Work work, Work... extras) throws IOException {
         say("warming up");
         problems.addAll(ofAll(Baseline::missingGauges));
-        age(new Work(400 + phases[0].calls() / 50, 40 + phases[0].connections() / 50, -phases[0].seed(), ""));
+        age(new Work(400 + work.calls() / 50, 40 + work.connections() / 50, -work.seed(), ""));
         baselines.forEach(Baseline::warmedUp);
-        for (Work work : phases) {
-            say("making %,d calls over %,d connections".formatted(work.calls(), work.connections()));
-            age(work);
-            clients.tallies().forEach((client, tally) -> say(client + ": " + tally));
+        for (Work extra : extras) {
+            ageAndReport(extra);
         }
-        eventually(() -> ofAll(Baseline::growth));
+        for (int half = 0; half < 2; half++) {
+            baselines.forEach(Baseline::beforeHalf);
+            ageAndReport(work.half(half));
+        }
+        eventually(() -> ofAll(baseline -> baseline.growth(work.calls() / 2)));
         baselines.forEach(baseline -> say(baseline.summary()));
         eventually(clients::tryAll);
         for (Member member : cluster.members()) {
@@ -65,6 +67,12 @@ final class AgingCheck {
                     .forEach(line -> problems.add(member.name() + " logged: " + line));
         }
         return problems;
+    }
+
+    private void ageAndReport(Work work) {
+        say("making %,d calls over %,d connections".formatted(work.calls(), work.connections()));
+        age(work);
+        clients.tallies().forEach((client, tally) -> say(client + ": " + tally));
     }
 
     private void age(Work work) {

@@ -38,7 +38,7 @@ final class Baseline {
     /** Pools of a fixed size start their threads when they first need them. */
     private static final int SPARE_THREADS = 4 + 2 * Runtime.getRuntime().availableProcessors();
 
-    /** For caches and samples: 4 bytes for each of a million calls. */
+    /** For caches and samples that fill once. {@link SteadyGrowth} finds smaller leaks. */
     private static final long SPARE_HEAP_BYTES = 4 << 20;
 
     private static final Pattern HISTOGRAM_LINE = Pattern.compile("(?m)^ *\\d+: +\\d+ +(\\d+) +(\\S+)");
@@ -46,6 +46,7 @@ final class Baseline {
     private final AgedCluster cluster;
     private final Member member;
     private final Map<String, Double> fresh;
+    private final List<Map<String, Long>> beforeHalves = new ArrayList<>();
     private Map<String, Double> warm = Map.of();
     private Map<String, Long> warmHeap = Map.of();
     private String summary = "";
@@ -61,6 +62,13 @@ final class Baseline {
     void warmedUp() {
         warm = cluster.metrics(member);
         warmHeap = liveHeap();
+    }
+
+    /** Records the heap for {@link SteadyGrowth}, which needs the classes that only a JVM tells. */
+    void beforeHalf() {
+        if (!NativeExecutable.isSelected()) {
+            beforeHalves.add(liveHeap());
+        }
     }
 
     List<String> missingGauges() {
@@ -84,7 +92,7 @@ final class Baseline {
     }
 
     /** What the process has more of than after the warm-up. */
-    List<String> growth() {
+    List<String> growth(long callsOfHalf) {
         Map<String, Double> now = cluster.metrics(member);
         Map<String, Long> heap = liveHeap();
         summary = "%s: descriptors %d -> %d, threads %d -> %d, live heap %,d -> %,d KiB; %d leader changes"
@@ -109,6 +117,11 @@ final class Baseline {
             if (heap.containsKey(type.getName())) {
                 grown.add(member.name() + " still has unread answers on its heap");
             }
+        }
+        if (!beforeHalves.isEmpty()) {
+            SteadyGrowth steady = new SteadyGrowth(beforeHalves.getFirst(), beforeHalves.getLast(), heap);
+            summary += "; bytes added in each half: " + steady.largest();
+            steady.leaks(callsOfHalf).forEach(type -> grown.add(type + " leaks on " + summary));
         }
         if (sum(heap) > sum(warmHeap) + SPARE_HEAP_BYTES) {
             heap.replaceAll((type, bytes) -> bytes - warmHeap.getOrDefault(type, 0L));

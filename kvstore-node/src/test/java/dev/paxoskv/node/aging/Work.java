@@ -14,4 +14,9 @@ record Work(long calls, long connections, long seed, String only) {
                 101 * seed + ofCalls,
                 only);
     }
+
+    /** Returns the half with the number 0 or 1. The two differ only in their seeds. */
+    Work half(int number) {
+        return new Work(Math.ceilDiv(calls, 2), Math.ceilDiv(connections, 2), 2 * seed + number, only);
+    }
 }

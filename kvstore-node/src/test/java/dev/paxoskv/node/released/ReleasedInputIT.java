@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.CheapLogins;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.TestCluster;
@@ -19,9 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedInputIT {
     private static final String TLS =
             "TLS_CERT_FILE=@/node.pem TLS_KEY_FILE=@/key.pem TLS_CA_FILE=@/cut-ca.pem TLS_MODE=";
-
-    /** The node has only the first compiler, with which a busy machine needs long to hash a password. */
-    private static final String TIMEOUT = " --timeout 2m";
 
     private final NodePorts ports = NodePorts.free(1).getFirst();
     private final String endpoint = ports.host() + ":" + ports.http();
@@ -41,7 +39,7 @@ class ReleasedInputIT {
         try (NodeProcess founder = node("DATA_DIR=@/data REQUEST_TIMEOUT=10")) {
             awaitReady(founder, "http://");
             for (String user : List.of("root", "ann", "ann:team")) {
-                administer("user add " + user + " --new-user-password secret");
+                CheapLogins.addUser(ports, false, user, "secret");
             }
             administer("user grant-role root root");
             administer("auth enable");
@@ -62,7 +60,7 @@ class ReleasedInputIT {
         for (List<String> row : AcceptedInput.rows("logins")
                 .filter(each -> each.getFirst().equals(mode))
                 .toList()) {
-            String whoami = "whoami -o json" + TIMEOUT + " --endpoints " + endpoint + " " + row.get(2);
+            String whoami = "whoami -o json --endpoints " + endpoint + " " + row.get(2);
             try (NodeProcess command = start(whoami, row.get(1))) {
                 int exitCode = command.awaitEnd(TestCluster.PATIENCE);
                 assertThat(command.output()).as(row.toString()).contains('"' + row.get(3) + '"');
@@ -107,7 +105,7 @@ class ReleasedInputIT {
     }
 
     private CommandLineRun run(String scheme, String line) {
-        String command = line + TIMEOUT + " --endpoints " + scheme + endpoint;
+        String command = line + " --endpoints " + scheme + endpoint;
         return CommandLineRun.of(AcceptedInput.words(command).toArray(String[]::new));
     }
 }

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("ci")
 class WeekOfChurnTest {
-    private static final int HOURS = Integer.getInteger("churn.hours", Tier.size(7, 7 * 24));
+    private static final int HOURS = Integer.getInteger("churn.hours", Tier.size(14, 7 * 24));
     private static final int RATE = Integer.getInteger("churn.rate", 1);
     private static final int PERIODS = 7;
     private static final int CHECKPOINT_SECONDS = 30;
@@ -47,7 +48,6 @@ class WeekOfChurnTest {
     private static final int LASTING_KEYS = 500 * RATE;
     private static final int MOST_VALUE_BYTES = 1000;
     private static final long SESSION = 1;
-    private static final double MIB = 1 << 20;
 
     /** {@link FileCompaction} leaves this much in chunks that are almost empty. */
     private static final long TOLERATED_WASTE_BYTES = 1 << 20;
@@ -55,6 +55,12 @@ class WeekOfChurnTest {
     private final SplittableRandom random = new SplittableRandom(1);
     private final ArrayDeque<byte[]> pods = new ArrayDeque<>();
     private final SimulatedDisk disk = new SimulatedDisk();
+    private final List<SafeFileStore> files = new ArrayList<>();
+
+    /** Restarts in each period, so that all periods have the same amount of data. */
+    private SplittableRandom amounts = new SplittableRandom(2);
+
+    private boolean losesDeletions;
     private long seconds;
     private long slot;
     private long nextCompaction = 1;
@@ -67,15 +73,19 @@ class WeekOfChurnTest {
                     42,
                     StorageListener.NONE,
                     () -> TimeUnit.SECONDS.toNanos(seconds)),
-            SafeFileStore::new);
+            (volume, name, access, config) -> {
+                files.add(new SafeFileStore(volume, name, access, config));
+                return files.getLast();
+            });
     private final StateMachine machine = new StateMachine(storage.state(), Limits.DEFAULT);
 
-    /** The largest sizes in a period, in bytes. */
-    private static final class Peaks {
-        long data;
-        long used;
-        long file;
-        long index;
+    /** The samples of a period, in bytes. */
+    private static final class Sizes {
+        final LongSummaryStatistics data = new LongSummaryStatistics();
+        final LongSummaryStatistics pages = new LongSummaryStatistics();
+        final LongSummaryStatistics used = new LongSummaryStatistics();
+        final LongSummaryStatistics file = new LongSummaryStatistics();
+        final LongSummaryStatistics index = new LongSummaryStatistics();
     }
 
     @AfterEach
@@ -85,56 +95,94 @@ class WeekOfChurnTest {
 
     @Test
     void theDataFileStaysWithinItsBound() throws IOException {
+        List<Sizes> periods = run(HOURS);
+
+        long data = most(periods, sizes -> sizes.data.getMax());
+        assertThat(most(periods, sizes -> sizes.file.getMax())).isBetween(data, 4 * data + TOLERATED_WASTE_BYTES);
+        assertThat(growing(periods)).isEmpty();
+    }
+
+    @Test
+    void findsAPlantedLeak() throws IOException {
+        losesDeletions = true;
+
+        assertThat(growing(run(PERIODS))).contains("live pages", "index");
+    }
+
+    /**
+     * Compares the last period with the middle one, before which the lasting keys spread over the file. It takes means, because
+     * a peak depends on where a single chunk has found room.
+     */
+    private static List<String> growing(List<Sizes> periods) {
+        Sizes middle = periods.get(PERIODS / 2);
+        Sizes last = periods.getLast();
+        List<String> growing = new ArrayList<>();
+        if (last.pages.getAverage() > 1.05 * middle.pages.getAverage()) {
+            growing.add("live pages");
+        }
+        // late in the week, change numbers and revisions pass 2^21, and each takes one more of an entry's 32 bytes
+        if (last.index.getAverage() > 1.1 * middle.index.getAverage()) {
+            growing.add("index");
+        }
+        if (last.used.getAverage() > 1.1 * middle.used.getAverage()) { // also has the dead pages of these chunks
+            growing.add("used chunks");
+        }
+        return growing;
+    }
+
+    private List<Sizes> run(int hours) throws IOException {
         machine.featureLevel(Limits.EXAMINED_BYTES_LEVEL);
         apply(new Operation.OpenSession(1, 1));
         apply(new Operation.SetQuota(new byte[0], Integer.MAX_VALUE, 0)); // counts the current data
         for (int key = 0; key < LASTING_KEYS; key++) {
-            put(key("secrets", key), 0);
+            putLasting(key);
         }
 
-        List<Peaks> periods = new ArrayList<>();
-        System.out.println("| until hour | data, MiB | used, MiB | file, MiB | index, MiB |");
+        List<Sizes> periods = new ArrayList<>();
+        System.out.println("| until hour | peak data | peak file | mean used | mean pages | mean index |");
         for (int period = 1; period <= PERIODS; period++) {
-            Peaks peaks = runUntil(TimeUnit.HOURS.toSeconds(HOURS) * period / PERIODS);
+            Sizes sizes = runUntil(TimeUnit.HOURS.toSeconds(hours) * period / PERIODS);
             System.out.printf(
-                    "| %d | %.1f | %.1f | %.1f | %.2f |%n",
-                    seconds / 3600, peaks.data / MIB, peaks.used / MIB, peaks.file / MIB, peaks.index / MIB);
+                    "| %d | %d | %d | %.0f | %.0f | %.0f |%n",
+                    seconds / 3600,
+                    sizes.data.getMax(),
+                    sizes.file.getMax(),
+                    sizes.used.getAverage(),
+                    sizes.pages.getAverage(),
+                    sizes.index.getAverage());
             StateInvariants.check(machine.view());
             ((VersionStore) storage.state()).checkInvariants();
-            periods.add(peaks);
+            periods.add(sizes);
         }
-
-        long data = most(periods, peaks -> peaks.data);
-        assertThat(most(periods, peaks -> peaks.file)).isBetween(data, 4 * data + TOLERATED_WASTE_BYTES);
-        List<Peaks> early = periods.subList(0, 3);
-        List<Peaks> late = periods.subList(PERIODS - 3, PERIODS);
-        assertThat(most(late, peaks -> peaks.file)).isLessThan(most(early, peaks -> peaks.file) * 6 / 5);
-        assertThat(most(late, peaks -> peaks.index)).isLessThan(most(early, peaks -> peaks.index) * 6 / 5);
+        return periods;
     }
 
-    private static long most(List<Peaks> periods, ToLongFunction<Peaks> size) {
+    private static long most(List<Sizes> periods, ToLongFunction<Sizes> size) {
         return periods.stream().mapToLong(size).max().orElseThrow();
     }
 
-    private Peaks runUntil(long end) throws IOException {
-        Peaks peaks = new Peaks();
+    private Sizes runUntil(long end) throws IOException {
+        Sizes sizes = new Sizes();
+        amounts = new SplittableRandom(2);
         while (seconds < end) {
             seconds += CHECKPOINT_SECONDS;
             createPods();
             if (seconds % COMPACTION_SECONDS == 0) {
-                peaks.data = Math.max(peaks.data, dataBytes());
+                sizes.data.accept(dataBytes());
                 apply(new Operation.Compact(nextCompaction)); // Kubernetes keeps the history of one period
                 nextCompaction = machine.revision();
             }
             checkpoint();
             try (Disk.File file = disk.open(StoreFile.NAME, Disk.Access.READ)) {
-                peaks.file = Math.max(peaks.file, file.size());
-                peaks.used = Math.max(
-                        peaks.used, file.size() - storage.space().usage().reusable());
+                sizes.file.accept(file.size());
+                sizes.used.accept(file.size() - storage.space().usage().reusable());
             }
-            peaks.index = Math.max(peaks.index, storage.space().indexBytes());
+            sizes.pages.accept(files.getLast().chunks().stream()
+                    .mapToLong(chunk -> chunk.maxLenLive)
+                    .sum());
+            sizes.index.accept(storage.space().indexBytes());
         }
-        return peaks;
+        return sizes;
     }
 
     /** Their number varies, so that a new chunk seldom fits the gap of an old one exactly. */
@@ -142,17 +190,20 @@ class WeekOfChurnTest {
         long lease = seconds;
         apply(new Operation.GrantLease(lease, POD_SECONDS));
         int average = RATE * CHECKPOINT_SECONDS;
-        for (int left = random.nextInt(average / 2, average * 3 / 2 + 1); left > 0; left--) {
+        for (int left = amounts.nextInt(average / 2, average * 3 / 2 + 1); left > 0; left--) {
             long name = random.nextLong();
             pods.add(key("pods", name));
             put(pods.getLast(), 0);
             put(pods.getFirst(), 0);
             put(key("events", name), lease);
             if (pods.size() > RATE * POD_SECONDS) {
-                apply(Operation.DeleteRange.of(pods.removeFirst()));
+                byte[] ended = pods.removeFirst();
+                if (!losesDeletions || left > 1) { // the planted leak keeps one of about 30 pods
+                    apply(Operation.DeleteRange.of(ended));
+                }
             }
-            if (random.nextInt(30) == 0) {
-                put(key("secrets", random.nextInt(LASTING_KEYS)), 0);
+            if (amounts.nextInt(30) == 0) {
+                putLasting(random.nextInt(LASTING_KEYS));
             }
         }
         apply(new Operation.LeaseTime(1000 * seconds, machine.view().leases().renewals()));
@@ -187,7 +238,11 @@ class WeekOfChurnTest {
     }
 
     private void put(byte[] key, long lease) {
-        apply(new Operation.Put(key, new byte[random.nextInt(MOST_VALUE_BYTES)], lease, false, false, false));
+        apply(new Operation.Put(key, new byte[amounts.nextInt(MOST_VALUE_BYTES)], lease, false, false, false));
+    }
+
+    private void putLasting(int name) {
+        apply(new Operation.Put(key("secrets", name), new byte[2 * name % MOST_VALUE_BYTES], 0, false, false, false));
     }
 
     private void apply(Operation operation) {
