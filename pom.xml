@@ -126,7 +126,7 @@
     <test.log.manager>org.jboss.logmanager.LogManager</test.log.manager>
     <!-- Seconds after which Maven ends tests that hang. Only long fuzzing needs more. 0 means no limit. -->
     <test.timeout>4500</test.timeout>
-    <!-- In the default tier, a single test that hangs fails after this time, with a dump of all threads. -->
+    <!-- In the CI tier, a single test that hangs fails after this time, with a dump of all threads. -->
     <test.methodTimeout>10 m</test.methodTimeout>
     <!-- The tier of the tests: src-docs/contributing.md. Tests read it to choose their seeds and sizes. -->
     <test.tier>default</test.tier>

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The short test of the default tier. */
+/** The short test of the CI tier. */
 @Tag("ci")
 class ConsoleIT extends ConsoleTestBase {
     @Test

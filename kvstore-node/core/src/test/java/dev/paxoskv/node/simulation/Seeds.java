@@ -13,7 +13,7 @@ public final class Seeds {
 
     private Seeds() {}
 
-    /** The first of the new seeds. Only the full tier depends on the date; the default tier has those of one fixed day. */
+    /** The first of the new seeds. Only the full tier depends on the date; the CI tier has those of one fixed day. */
     public static long firstNew() {
         return (Tier.isFull() ? LocalDate.now(ZoneOffset.UTC).toEpochDay() : 1) * PER_DAY;
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * All protocols make the decisions of {@code decisions.txt}, and their requests have the same effects. The default tier sends
+ * All protocols make the decisions of {@code decisions.txt}, and their requests have the same effects. The CI tier sends
  * the first row of each route, through one entrance of each protocol.
  */
 @QuarkusTest

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks in the default tier that the defects of {@link DriverMutationTest} can be planted. */
+/** Checks in the CI tier that the defects of {@link DriverMutationTest} can be planted. */
 class DriverPatchesTest {
 
     @Test
