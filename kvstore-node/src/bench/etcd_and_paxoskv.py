@@ -50,6 +50,7 @@ class Cluster:
     """The nodes of one system, with TLS and by default with users if there are certificates. Stops only its own processes."""
 
     name = ""
+    client = PAXOSKV  # the program whose command `bench` generates the load
     round_trip_ms = 0.0  # added between the members
 
     def __init__(self, work: pathlib.Path, nodes: int, certificates: Certificates | None = None, users: bool = True) -> None:

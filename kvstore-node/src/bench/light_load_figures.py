@@ -15,7 +15,7 @@ import pairs
 from api_server import OBJECTS, ApiServer, config_map, send
 from certificates import Certificates
 from etcd_and_paxoskv import Cluster, Etcd, PaxosKv
-from pairs import CLIENT_WARM_UP, LEAST_PAIRS, Bench, Sample
+from pairs import LEAST_PAIRS, Bench, Sample
 
 FIGURES = ("idle", "rates", "kubernetes")
 CLIENTS = 16
@@ -74,8 +74,8 @@ def puts(cluster: Cluster, bench: Bench, rate: int, keys: int, seconds: int) -> 
     result = bench(
         cluster.connection(),
         *("--workload", "put", "--clients", CLIENTS, "--rate", rate, "--keys", keys, "--skip-load"),
-        *("--warmup", CLIENT_WARM_UP, "--seconds", seconds, "--server-pids", cluster.pids()),
-        seconds=CLIENT_WARM_UP + seconds,
+        *("--warmup", pairs.later_warm_up, "--seconds", seconds, "--server-pids", cluster.pids()),
+        seconds=pairs.later_warm_up + seconds,
     )
     cpu = result["server_cpu_s_per_10k"] * result["operations_per_second"] / 100
     return {"cpu": cpu, "mib": cluster.resident_mib()} | {name: result["latency_ms"][name] for name in ("p50", "p99")}

@@ -13,7 +13,7 @@ import time
 from collections.abc import Iterator
 
 import pairs
-from etcd_and_paxoskv import PAXOSKV, SYSTEMS, Cluster
+from etcd_and_paxoskv import SYSTEMS, Cluster
 from light_load_figures import CLIENTS
 from pairs import CLIENT_WARM_UP, LEAST_PAIRS
 
@@ -78,7 +78,7 @@ def sample(cluster: Cluster, options: argparse.Namespace) -> dict[str, float]:
 def first_puts(cluster: Cluster, seconds: int) -> dict[str, float]:
     """Puts that time out are a result here, so the exit code of the load generator does not matter."""
     command = [
-        *(PAXOSKV, "bench", "-o", "json", *cluster.connection(), "--workload", "put", "--skip-load"),
+        *(Cluster.client, "bench", "-o", "json", *cluster.connection(), "--workload", "put", "--skip-load"),
         *("--clients", CLIENTS, "--rate", RATE, "--warmup", CLIENT_WARM_UP, "--seconds", seconds),
     ]
     words = [str(word) for word in command]

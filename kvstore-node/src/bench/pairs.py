@@ -9,6 +9,7 @@ from typing import Any, TypeVar
 
 LEAST_PAIRS = 3
 CLIENT_WARM_UP = 3  # seconds, for the JVM of the load generator
+later_warm_up = CLIENT_WARM_UP  # seconds before a sample of warm nodes; less with a native load generator
 
 System = TypeVar("System")
 Result = TypeVar("Result")
@@ -31,7 +32,7 @@ def run_warm(
 ) -> list[list[Result]]:
     """The same, and `sample` gets its seconds of warm-up: after the first pair, only the client needs some."""
     first = iter([warm_up] * len(systems))
-    return run(lambda system: sample(system, next(first, min(CLIENT_WARM_UP, warm_up))), systems, rounds)
+    return run(lambda system: sample(system, next(first, min(later_warm_up, warm_up))), systems, rounds)
 
 
 def rounded(value: float) -> float:
