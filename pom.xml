@@ -57,6 +57,8 @@
     <parsson.version>1.1.9</parsson.version>
     <!-- CVE-2026-111497. -->
     <brotli4j.version>1.24.0</brotli4j.version>
+    <!-- CVE-2026-119078. -->
+    <commons-codec.version>1.23.0</commons-codec.version>
 
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
     <!-- The last version for Vert.x 4, which Quarkus 3.33 uses. Version 0.8.6 needs Vert.x 5. -->
@@ -263,6 +265,11 @@
             <artifactId>listenablefuture</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.parsson</groupId>
