@@ -2991,7 +2991,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: ghcr.io/paxoskv/paxoskv-operator:0.2.0
+          image: ghcr.io/paxoskv/paxoskv-operator:0.3.0
           imagePullPolicy: IfNotPresent
           ports:
             - name: http

@@ -62,7 +62,7 @@ from decimal import Decimal
 from typing import Any, Callable, Generic, TypeVar, Union, cast
 from weakref import WeakKeyDictionary
 
-__version__ = "0.2.0"
+__version__ = "0.3.0"
 
 __all__ = [
     "Change",

@@ -51,7 +51,7 @@ from ._txn import Compare, Delete, Get, OperationResult, Put, TxnResult
 from ._undo import Diff, Difference, RevertResult
 from ._watch import Watch
 
-__version__ = "0.2.0"
+__version__ = "0.3.0"
 
 __all__ = [
     "Change",
