@@ -30,7 +30,7 @@ final class VersionSkew {
         if (step < 0) {
             return new Rejection(
                     "VersionSkew",
-                    "the members run " + running + ", and older minor versions cannot read their data: set version to "
+                    "the members run " + running + ", and older minor versions may not read their data: set version to "
                             + from.get().major() + "." + from.get().minor() + ".x");
         }
         return step <= 1
