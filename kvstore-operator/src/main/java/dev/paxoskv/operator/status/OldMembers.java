@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 final class OldMembers {
     private static final int SECOND_RELEASE = 9;
     private static final int THIRD_RELEASE = 11;
-    private static final int AFTER_THIRD_RELEASE = Integer.MAX_VALUE;
+    private static final int FOURTH_RELEASE = 14;
+    private static final int AFTER_FOURTH_RELEASE = Integer.MAX_VALUE;
 
     /** The starts of the keys of {@code spec.config} that each release has added, with hyphens in place of dots. */
     private static final Map<Integer, Pattern> ADDED_KEYS = Map.of(
@@ -26,12 +27,13 @@ final class OldMembers {
                     + "|storage-(quota|reserve|scrub-|tail-entries)"),
             THIRD_RELEASE,
             Pattern.compile("console"),
-            AFTER_THIRD_RELEASE,
-            Pattern.compile(
-                    "advertise-client-urls|cluster-(exit-when-excluded|founding-delay|members|strict-reconfig-check)"
-                            + "|cluster-prepare-reservations|compaction-revisions-interval|storage-shared-directory"
-                            + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-|max-request-bytes"
-                            + "|max-txn-ops|member-|memory-limit|peer-tls-|storage-data-quota|watch-progress-interval"));
+            FOURTH_RELEASE,
+            Pattern.compile("advertise-client-urls|cluster-(founding-delay|members|strict-reconfig-check)"
+                    + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-(?!required)|max-request-bytes"
+                    + "|max-txn-ops|member-|memory-limit|peer-tls-|storage-data-quota|watch-progress-interval"),
+            AFTER_FOURTH_RELEASE,
+            Pattern.compile("cluster-(exit-when-excluded|prepare-reservations)|compaction-revisions-interval"
+                    + "|login-required|storage-shared-directory"));
 
     private record Setting(String name, int level, boolean isUsed) {}
 
@@ -44,14 +46,16 @@ final class OldMembers {
                 .filter(member -> member.ready() && member.version().startsWith("0.1."))
                 .mapToInt(AdminWire.Status::featureLevel)
                 .max();
+        boolean hasFourth = members.stream().anyMatch(member -> member.ready() && member.version().startsWith("0.2."));
+        int oldest = level.orElse(hasFourth ? FOURTH_RELEASE : AFTER_FOURTH_RELEASE);
         List<String> ignored = Stream.concat(settings(spec), config(spec))
-                .filter(setting -> setting.isUsed() && level.isPresent() && level.getAsInt() < setting.level())
+                .filter(setting -> setting.isUsed() && oldest < setting.level())
                 .map(setting -> "spec." + setting.name())
                 .toList();
         return ignored.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "members are too old to obey " + String.join(", ", ignored) + ": set spec.version to 0.2.x");
+                        "members are too old to obey " + String.join(", ", ignored) + ": set spec.version to " + (level.isPresent() ? "0.2.x, and then to " : "") + "0.3.x");
     }
 
     private static Stream<Setting> settings(PaxosKVClusterSpec spec) {
@@ -67,10 +71,10 @@ final class OldMembers {
                                 spec.auth() != null
                                         && !Boolean.FALSE.equals(spec.auth().enabled())),
                         new Setting("archive", THIRD_RELEASE, archive != null),
-                        new Setting("classes", AFTER_THIRD_RELEASE, spec.classes() != null),
+                        new Setting("classes", FOURTH_RELEASE, spec.classes() != null),
                         new Setting(
                                 "archive.destination.encryptionSecret",
-                                AFTER_THIRD_RELEASE,
+                                FOURTH_RELEASE,
                                 archive != null && archive.destination().encryptionSecret() != null)));
     }
 
