@@ -36,7 +36,18 @@ run_part() {
     rest) options=(-Pone-compiler -Dtest.forks=1) ;; # Quarkus tests share an index file
     node | operator) options=(-Pone-compiler) ;;
   esac
-  maven verify -Pfull,edit -Dquarkus.build.skip --projects "$modules" ${options[@]+"${options[@]}"} \
+  touch target/part-started
+  maven verify -Pfull,edit -Dquarkus.build.skip -Dexec.skip -Dtest.timeout=2700 \
+    --projects "$modules" ${options[@]+"${options[@]}"} \
     -Dtest="${units:-NoTest}" -Dsurefire.failIfNoSpecifiedTests=false \
-    -Dit.test="${integration:-NoIT}" -Dfailsafe.failIfNoSpecifiedTests=false
+    -Dit.test="${integration:-NoIT}" -Dfailsafe.failIfNoSpecifiedTests=false && report_skipped_tests
+}
+
+# A test skips itself if its tool does not start, or if the git history lacks a release.
+report_skipped_tests() {
+  local skipped
+  skipped=$(find kvstore-* -path '*-reports/TEST-*.xml' -newer target/part-started \
+    -exec grep -h -o -E '(Assumption failed|Skipped faults of)[^"<]*' {} + | sort -u) || true
+  [ -z "$skipped" ] || printf 'Tests were skipped:\n%s\n' "$skipped" >&2
+  [ -z "$skipped" ] || [ -z "${REQUIRE_TOOLS:-}" ]
 }
