@@ -46,7 +46,8 @@ final class OldMembers {
                 .filter(member -> member.ready() && member.version().startsWith("0.1."))
                 .mapToInt(AdminWire.Status::featureLevel)
                 .max();
-        boolean hasFourth = members.stream().anyMatch(member -> member.ready() && member.version().startsWith("0.2."));
+        boolean hasFourth = members.stream()
+                .anyMatch(member -> member.ready() && member.version().startsWith("0.2."));
         int oldest = level.orElse(hasFourth ? FOURTH_RELEASE : AFTER_FOURTH_RELEASE);
         List<String> ignored = Stream.concat(settings(spec), config(spec))
                 .filter(setting -> setting.isUsed() && oldest < setting.level())
@@ -54,8 +55,8 @@ final class OldMembers {
                 .toList();
         return ignored.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "members are too old to obey " + String.join(", ", ignored) + ": set spec.version to " + (level.isPresent() ? "0.2.x, and then to " : "") + "0.3.x");
+                : Optional.of("members are too old to obey " + String.join(", ", ignored) + ": set spec.version to "
+                        + (level.isPresent() ? "0.2.x, and then to " : "") + "0.3.x");
     }
 
     private static Stream<Setting> settings(PaxosKVClusterSpec spec) {

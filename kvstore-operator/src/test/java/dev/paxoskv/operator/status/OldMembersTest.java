@@ -53,8 +53,14 @@ class OldMembersTest {
 
     /** A new setting of the node fails this test until the operator knows that releases lack it. */
     @ParameterizedTest
-    @CsvSource({"0.1.0-SNAPSHOT, 2, 6ede42f", "0.1.0-SNAPSHOT, 9, 6ede42f e026921", "0.1.0-SNAPSHOT, 11, 6ede42f e026921 2a2e3c3f", "0.2.0, 11, 6ede42f e026921 2a2e3c3f 04b18252"})
-    void namesEachKeyOfTheConfigThatIsNewerThanTheRelease(String version, int level, String releases) throws IOException {
+    @CsvSource({
+        "0.1.0-SNAPSHOT, 2, 6ede42f",
+        "0.1.0-SNAPSHOT, 9, 6ede42f e026921",
+        "0.1.0-SNAPSHOT, 11, 6ede42f e026921 2a2e3c3f",
+        "0.2.0, 11, 6ede42f e026921 2a2e3c3f 04b18252"
+    })
+    void namesEachKeyOfTheConfigThatIsNewerThanTheRelease(String version, int level, String releases)
+            throws IOException {
         Set<String> known = new HashSet<>();
         for (String release : releases.split(" ", -1)) {
             known.addAll(Files.readAllLines(
