@@ -72,8 +72,9 @@ public final class UnreadAnswers {
             connection.rejected(Limit.UNREAD_BYTES);
             return null;
         }
-        Scope unread = owner.onEnd(() -> remove(answer));
+        Scope unread = owner.child();
         room.add(connection, unread, size);
+        unread.onEnd(() -> remove(answer)); // runs first, so that work which gets the room finds the bytes free
         return unread;
     }
 

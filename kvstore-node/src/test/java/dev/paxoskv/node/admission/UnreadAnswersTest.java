@@ -3,7 +3,10 @@ package dev.paxoskv.node.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.scope.Scope;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.local.LocalChannel;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,28 @@ class UnreadAnswersTest {
             pass(5);
         }
         assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void theBytesOfAnAnswerAreFreeBeforeItsRoom() {
+        EventLoop instant = new DefaultEventLoop() {
+            @Override
+            public void execute(Runnable task) {
+                task.run();
+            }
+        };
+        ClientConnection waiter = ClientConnection.of(new LocalChannel() {
+            @Override
+            public EventLoop eventLoop() {
+                return instant;
+            }
+        });
+        AtomicLong seen = new AtomicLong(-1);
+        Runnable granted = () -> seen.set(answers.bytes());
+        assertThat(answers.add(reader, reader.scope(), 9 * MB)).isNotNull();
+        assertThat(answers.room().reserve(waiter, new Scope(), MB, granted)).isFalse();
+        reader.scope().end();
+        assertThat(seen).hasValue(0);
     }
 
     @Test
