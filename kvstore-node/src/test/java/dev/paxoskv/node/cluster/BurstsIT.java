@@ -128,15 +128,12 @@ class BurstsIT {
         }
     }
 
-    /**
-     * Together they start more calls than the 8,192 that the port takes. The lease has a connection of its own, because on a
-     * crowded port a keepalive waits behind the calls in its socket, for a time that depends on the machine.
-     */
+    /** Together they start more calls than the 8,192 that the port takes. */
     @Test
     void smallCallsOfManyClients() {
         List<Client> clients = clients(20);
         keepingLease(
-                open(jetcd(cluster.port(RequestPath.GRPC))),
+                clients.getFirst(),
                 () -> allPass(20_000, i -> {
                     KV kv = clients.get(i % clients.size()).getKVClient();
                     return i % 3 == 0 ? outcome(kv.put(SMALL, SMALL)) : outcome(kv.get(SMALL));
@@ -226,7 +223,7 @@ class BurstsIT {
                 .exceptionally(Throwable::toString);
     }
 
-    /** The keepalives use the connection of the client. */
+    /** The keepalives share the connection with the bursts. */
     private static void keepingLease(Client client, Runnable bursts) {
         long lease = client.getLeaseClient().grant(LEASE_SECONDS).join().getID();
         CompletableFuture<Object> renewed = new CompletableFuture<>();
