@@ -34,6 +34,7 @@ run_part() {
   modules=$(awk '{ print $2 }' <<<"$classes" | sort -u | paste -s -d, -)
   case $1 in
     rest) options=(-Pone-compiler -Dtest.forks=1) ;; # Quarkus tests share an index file
+    load) options=(-Dintegration.forks=1) ;;         # each of them uses all cores
     node | operator) options=(-Pone-compiler) ;;
   esac
   touch target/part-started
