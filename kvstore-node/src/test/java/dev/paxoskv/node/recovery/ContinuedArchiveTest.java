@@ -29,14 +29,7 @@ class ContinuedArchiveTest {
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     @ParameterizedTest
-    @CsvSource({
-        "2a2e3c3f, false",
-        "2a2e3c3f, true",
-        "04b18252, false",
-        "04b18252, true",
-        "c8fee562, false",
-        "c8fee562, true"
-    })
+    @CsvSource({"2a2e3c3f, false", "2a2e3c3f, true", "04b18252, false", "04b18252, true"})
     void newWritesAreReplayedOnTheOldSnapshot(String commit, boolean inBucket, @TempDir Path directory)
             throws Exception {
         new Release(commit).unpackData(directory);

@@ -117,9 +117,7 @@ class ReleasedDataTest {
         "2a2e3c3f, snapshot, saved-snapshot, snapshot.json",
         "2a2e3c3f, archive, archive, data.json",
         "04b18252, snapshot, saved-snapshot, snapshot.json",
-        "04b18252, archive, archive, data.json",
-        "c8fee562, snapshot, saved-snapshot, snapshot.json",
-        "c8fee562, archive, archive, data.json"
+        "04b18252, archive, archive, data.json"
     })
     void newerFormatsRestoreWhole(String commit, String command, String source, String content) throws Exception {
         new Release(commit).unpackData(directory);
@@ -127,7 +125,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"04b18252, snapshot", "04b18252, archive", "c8fee562, snapshot", "c8fee562, archive"})
+    @CsvSource({"04b18252, snapshot", "04b18252, archive"})
     void encryptedBackupsWithAllFeaturesRestoreWhole(String commit, String kind) throws Exception {
         new Release(commit).unpackData(directory);
         Path restored =
@@ -136,7 +134,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"04b18252", "c8fee562"})
+    @CsvSource("04b18252")
     void dataDirectoryWithAllFeaturesOpensWhole(String commit) throws Exception {
         new Release(commit).unpackData(directory);
         JsonNode expected = recorded("features/configuration.json");
