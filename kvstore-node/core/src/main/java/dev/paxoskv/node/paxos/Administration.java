@@ -212,7 +212,9 @@ final class Administration {
         if (voters.isEmpty() && configurations.latest().voters().size() > 1) {
             return busy(); // the other member's promotion is not in force yet
         }
-        return voters.stream().allMatch(progress::hasEnded) || progress.isMissed(MemberId.NONE, leadsSince, now)
+        boolean areSilent =
+                voters.stream().allMatch(progress::hasEnded) || progress.isMissed(MemberId.NONE, leadsSince, now);
+        return areSilent && voters.stream().noneMatch(voter -> progress.isReturning(voter, now))
                 ? new Rejected(Reason.BAD_TARGET, "no other voter is reachable")
                 : new Rejected(Reason.NOT_CAUGHT_UP, "no other voter has responded to this leader yet: retry");
     }

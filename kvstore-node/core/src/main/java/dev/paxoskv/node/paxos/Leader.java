@@ -295,6 +295,10 @@ final class Leader {
         administration.tellSuccessor(now);
     }
 
+    void onElectionRequest(MemberId from, long now) {
+        progress.onElectionRequest(from, now);
+    }
+
     /** The process of this member has ended, so it cannot become the leader. */
     void onConnectionRefused(MemberId member) {
         progress.onConnectionRefused(member);

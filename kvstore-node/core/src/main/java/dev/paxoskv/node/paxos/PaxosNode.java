@@ -207,7 +207,10 @@ public final class PaxosNode {
             case Commit commit -> onLeader(from, commit.ballot(), commit.chosenUpTo());
             case Heartbeat heartbeat -> onHeartbeat(from, heartbeat);
             case HeartbeatAck ack -> proposer.onHeartbeatAck(from, ack, version, now);
-            case ElectionRequest request -> election.onRequest(from, request, learner.chosenUpTo());
+            case ElectionRequest request -> {
+                election.onRequest(from, request, learner.chosenUpTo());
+                proposer.onElectionRequest(from, now);
+            }
             case ElectionReply reply -> {
                 learner.noteElsewhere(from, reply.chosenUpTo());
                 election.onReply(from, reply);

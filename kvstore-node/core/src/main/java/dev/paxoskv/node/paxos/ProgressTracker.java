@@ -28,6 +28,7 @@ final class ProgressTracker {
     private final Configurations configurations;
     private final Map<MemberId, Heard> heard = new TreeMap<>();
     private final Set<MemberId> ended = new TreeSet<>();
+    private final Map<MemberId, Long> returnedAt = new TreeMap<>();
     private final NavigableMap<Long, Long> chosenAtRound = new TreeMap<>();
 
     /** The last response of a member, and its time. */
@@ -58,6 +59,20 @@ final class ProgressTracker {
 
     void onConnectionRefused(MemberId member) {
         ended.add(member);
+        returnedAt.remove(member);
+    }
+
+    /** A member sends this when it starts, and can serve before the next heartbeat reaches it. */
+    void onElectionRequest(MemberId from, long now) {
+        if (!isHeard(from, now) && configurations.latest().isVoter(from)) {
+            returnedAt.putIfAbsent(from, now);
+        }
+    }
+
+    /** Whether a silent voter is back, and has not had enough time to answer a heartbeat. */
+    boolean isReturning(MemberId member, long now) {
+        Long since = returnedAt.get(member);
+        return since != null && now - since <= patience();
     }
 
     /** Whether the host of a member has refused a connection since the member's last response. */
@@ -67,6 +82,7 @@ final class ProgressTracker {
 
     void onAck(MemberId from, HeartbeatAck ack, int version, long now) {
         ended.remove(from);
+        returnedAt.remove(from);
         Heard before = heard.get(from);
         Long chosenThen = chosenAtRound.get(ack.round());
         long behind = chosenThen == null ? Long.MAX_VALUE : Math.max(0, chosenThen - ack.chosenUpTo());
@@ -104,9 +120,11 @@ final class ProgressTracker {
         return isSelf(member) || (last != null && now - last.at <= Math.max(patience(), last.stalls.patience()));
     }
 
-    /** Whether a member is unreachable, although it had enough time to respond since this leader was elected. */
+    /** Whether a member is unreachable, although it had enough time to respond since the election or its return. */
     boolean isMissed(MemberId member, long leadsSince, long now) {
-        return !isHeard(member, now) && (heard.containsKey(member) || now - leadsSince > patience());
+        return !isHeard(member, now)
+                && !isReturning(member, now)
+                && (heard.containsKey(member) || now - leadsSince > patience());
     }
 
     /**

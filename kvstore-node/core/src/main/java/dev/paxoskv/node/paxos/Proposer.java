@@ -300,6 +300,12 @@ final class Proposer {
         }
     }
 
+    void onElectionRequest(MemberId from, long now) {
+        if (leader != null) {
+            leader.onElectionRequest(from, now);
+        }
+    }
+
     void onConnectionRefused(MemberId member) {
         if (leader != null) {
             leader.onConnectionRefused(member);
