@@ -16,11 +16,13 @@ EXPORTED = """
     Change Client Compacted ConditionFailed Entry KVError KVStore Lock LockTimeout OutcomeUnknown TokenConflict
     Unavailable Compare Delete Get Lease Member OperationResult Put Status TxnResult
     Diff Difference Match RevertResult
+    LeaseLost PrefixCopy RenewedLease Watch
 """.split()
 
 OTHER_NAMES = """
     DEFAULT_ENDPOINT DEFAULT_URL LOCK_WAIT RETRY_PAUSE Result Text Value WATCH_TIMEOUT
     Change.key Client.endpoints Client.url Entry.key Entry.text Difference.key Match.key
+    Lock.fence Lock.key Lock.loss PrefixCopy.failure PrefixCopy.revision RenewedLease.id RenewedLease.loss Watch.closed
 """.split()
 
 # For each release, its functions with their arguments. A default of ... is not compared.
@@ -97,6 +99,32 @@ SIGNATURES = {
         Difference(raw_key, change, action, before, after)
         Match(raw_key, size, revision, create_revision, version, lease, excerpt)
         RevertResult(reverted, skipped, left)
+    """,
+    "039cfb60": """
+        Change(revision, raw_key, entry, time=None, ends_revision=True)
+        Client.copy(self, prefix, *, on_change=None)
+        Client.lease(self, ttl=30)
+        Client.lock(self, name, *, ttl=30, timeout=None, value="")
+        Client.observe(self, name)
+        Client.shutdown(self)
+        Diff.is_atomic(self)
+        LeaseLost(message, status=None, code=None)
+        Lock.on_loss(self, action)
+        Lock.txn(self, compare=..., success=...)
+        Lock.wait_for_loss(self, timeout=None)
+        PrefixCopy.close(self)
+        PrefixCopy.entries(self)
+        PrefixCopy.get(self, key)
+        PrefixCopy.is_stale(self)
+        PrefixCopy.snapshot(self)
+        PrefixCopy.wait_for_revision(self, revision, timeout)
+        RenewedLease.close(self)
+        RenewedLease.is_held(self)
+        RenewedLease.on_loss(self, action)
+        RenewedLease.wait_for_loss(self, timeout=None)
+        Watch.close(self)
+        Watch.is_stale(self)
+        Watch.poll(self, timeout)
     """,
 }
 

@@ -45,6 +45,11 @@ class UpgradeIT {
     }
 
     @Test
+    void noRequestFailsDuringAnUpgradeFromTheFourthRelease() throws Exception {
+        upgradeFrom(PreviousBuild.FOURTH, this::assertCommandLineWorks);
+    }
+
+    @Test
     void noRequestFailsDuringAnUpgradeFromTheThirdRelease() throws Exception {
         upgradeFrom(PreviousBuild.THIRD, this::assertCommandLineWorks);
     }

@@ -29,7 +29,14 @@ class ContinuedArchiveTest {
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     @ParameterizedTest
-    @CsvSource({"2a2e3c3f, false", "2a2e3c3f, true", "04b18252, false", "04b18252, true"})
+    @CsvSource({
+        "2a2e3c3f, false",
+        "2a2e3c3f, true",
+        "04b18252, false",
+        "04b18252, true",
+        "039cfb60, false",
+        "039cfb60, true"
+    })
     void newWritesAreReplayedOnTheOldSnapshot(String commit, boolean inBucket, @TempDir Path directory)
             throws Exception {
         new Release(commit).unpackData(directory);

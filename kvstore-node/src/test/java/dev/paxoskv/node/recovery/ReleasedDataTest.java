@@ -15,7 +15,9 @@ import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.auth.TokenOptions;
 import dev.paxoskv.node.statemachine.AuthState;
+import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -117,7 +119,11 @@ class ReleasedDataTest {
         "2a2e3c3f, snapshot, saved-snapshot, snapshot.json",
         "2a2e3c3f, archive, archive, data.json",
         "04b18252, snapshot, saved-snapshot, snapshot.json",
-        "04b18252, archive, archive, data.json"
+        "04b18252, archive, archive, data.json",
+        "039cfb60, snapshot, saved-snapshot, snapshot.json",
+        "039cfb60, archive, archive, data.json",
+        "039cfb60, snapshot, from-etcd/snapshot, from-etcd/data.json",
+        "039cfb60, archive, from-etcd/archive, from-etcd/data.json"
     })
     void newerFormatsRestoreWhole(String commit, String command, String source, String content) throws Exception {
         new Release(commit).unpackData(directory);
@@ -125,7 +131,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"04b18252, snapshot", "04b18252, archive"})
+    @CsvSource({"04b18252, snapshot", "04b18252, archive", "039cfb60, snapshot", "039cfb60, archive"})
     void encryptedBackupsWithAllFeaturesRestoreWhole(String commit, String kind) throws Exception {
         new Release(commit).unpackData(directory);
         Path restored =
@@ -134,7 +140,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource("04b18252")
+    @CsvSource({"04b18252", "039cfb60"})
     void dataDirectoryWithAllFeaturesOpensWhole(String commit) throws Exception {
         new Release(commit).unpackData(directory);
         JsonNode expected = recorded("features/configuration.json");
@@ -151,6 +157,21 @@ class ReleasedDataTest {
                     .hasSize(1);
         }
         assertWritableAfterRestart(directory.resolve("features/data"), recorded("features/data.json"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"039cfb60, following, FOLLOWING", "039cfb60, live, LIVE"})
+    void copyOfAnEtcdOpensWholeAndInItsPhase(String commit, String data, Phase phase) throws Exception {
+        new Release(commit).unpackData(directory);
+        try (SingleNode node = new SingleNode(directory.resolve("from-etcd/" + data))) {
+            assertContent(node, recorded("from-etcd/data.json"));
+            assertThat(node.configuration().featureLevel()).isEqualTo(15);
+            FollowState state = node.read().follow();
+            assertThat(state.phase()).isEqualTo(phase);
+            assertThat(state.hasFailed()).isFalse();
+            assertThat(Long.toUnsignedString(state.source()))
+                    .isEqualTo(recorded("from-etcd/source.json").asText());
+        }
     }
 
     private Path restore(String command, String source, String... options) {

@@ -19,7 +19,8 @@ public record Release(String commit) {
 
     /** Returns all releases. */
     public static Stream<Release> all() {
-        return Stream.of("6ede42f", "e026921", "2a2e3c3f", "04b18252").map(Release::new);
+        return Stream.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60")
+                .map(Release::new);
     }
 
     /** Returns the lines of one of its lists, such as {@code rest}. */
