@@ -51,6 +51,9 @@ install_patroni() {
   PATH=$PATH:$PWD/target/postgresql/bin:$PWD/target/patroni/bin
   command -v initdb >/dev/null ||
     micromamba create --yes --quiet --prefix "$PWD/target/postgresql" --channel conda-forge postgresql || return
+  # Patroni needs all programs of this PostgreSQL, also where the PATH has links to only some of them.
+  PATH=$PATH:$(dirname "$(realpath "$(command -v initdb)")")
+  command -v pg_controldata >/dev/null || return
   command -v patroni >/dev/null || {
     python3 -m venv target/patroni &&
       target/patroni/bin/pip install --quiet --disable-pip-version-check 'patroni[etcd3]' psycopg2-binary

@@ -101,7 +101,7 @@ class CutoverClientsIT {
     @Test
     void aLockAndPatronisPrimarySurvive() throws IOException {
         assumeTrue(
-                Commands.succeeds("bash", "-c", "hash patroni initdb && " + UNPRIVILEGED + "true"),
+                Commands.succeeds("bash", "-c", "hash patroni initdb pg_controldata && " + UNPRIVILEGED + "true"),
                 "skipped: Patroni or PostgreSQL is not installed, or this machine allows no user namespaces");
         try (Move move = new Move(directory)) {
             NodeProcess etcd = move.startEtcd("etcd");
