@@ -3,6 +3,7 @@ package dev.paxoskv.node.runtime;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -13,9 +14,6 @@ import dev.paxoskv.node.storage.NodeStorage;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
@@ -27,6 +25,7 @@ import org.jboss.logging.Logger;
  */
 final class AutoCompaction implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(AutoCompaction.class);
+    private static final String TASK = "compaction";
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     /** A full cluster gets this time to free space after a compaction, and watchers to read its last revision. */
@@ -44,8 +43,7 @@ final class AutoCompaction implements AutoCloseable {
     private final Duration retention;
     private final LongSupplier nanoTime;
     private final LongSupplier millis;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("paxos-compaction").daemon(true).factory());
+    private final PeriodicTasks timer = new PeriodicTasks("paxos-compaction");
     private final CompactionPolicy policy;
 
     /** The newest revision if it is compacted and the cluster is full, or else 0; and since when. */
@@ -91,24 +89,25 @@ final class AutoCompaction implements AutoCloseable {
 
     /** Checks every few seconds whether there are revisions to compact. */
     void start() {
-        var _ = timer.scheduleWithFixedDelay(
-                this::look, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        timer.every(TASK, INTERVAL, this::look);
     }
 
     /** Records the current revision, and compacts if that is due. */
     void look() {
-        var _ = service.read(Consistency.STALE).thenAccept(view -> {
-            if (!view.follow().isLive()) {
-                compactCopy(view);
-                return;
-            }
-            if (policy.isOn() && nanoTime.getAsLong() - policyStartsAt >= 0) {
-                compact(view);
-            }
-            if (isStuck(view) && service.status().role() == Role.LEADER) {
-                compactLastDeletions(view);
-            }
-        });
+        var _ = service.read(Consistency.STALE).thenAccept(view -> PeriodicTasks.runGuarded(TASK, () -> look(view)));
+    }
+
+    private void look(ReadView view) {
+        if (!view.follow().isLive()) {
+            compactCopy(view);
+            return;
+        }
+        if (policy.isOn() && nanoTime.getAsLong() - policyStartsAt >= 0) {
+            compact(view);
+        }
+        if (isStuck(view) && service.status().role() == Role.LEADER) {
+            compactLastDeletions(view);
+        }
     }
 
     private void compact(ReadView view) {
@@ -187,6 +186,6 @@ final class AutoCompaction implements AutoCloseable {
     /** Stops and waits for the thread, which must not be interrupted: that would close the store file. */
     @Override
     public void close() {
-        timer.close();
+        timer.closeAndWait();
     }
 }

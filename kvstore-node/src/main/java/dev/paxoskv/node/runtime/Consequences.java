@@ -5,6 +5,7 @@ import dev.paxoskv.node.paxos.standing.Advice;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
 import dev.paxoskv.node.paxos.standing.Verdict;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.watch.Watches;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ final class Consequences implements Consumer<Verdict>, AutoCloseable {
     @Override
     public synchronized void accept(Verdict verdict) {
         gate.obey(verdict);
-        thread.execute(() -> draw(verdict));
+        thread.execute(() -> PeriodicTasks.runGuarded("verdict", () -> draw(verdict)));
     }
 
     private void draw(Verdict verdict) {
@@ -86,7 +87,7 @@ final class Consequences implements Consumer<Verdict>, AutoCloseable {
                     exclusion.text());
         }
         dismiss();
-        planned.add(thread.scheduleWithFixedDelay(this::dismiss, 1, 1, TimeUnit.SECONDS));
+        planned.add(PeriodicTasks.repeatOn(thread, "dismissal", Duration.ofSeconds(1), this::dismiss));
         if (exclusion.isFinal()) {
             // as in etcd, a removal is no failure
             int code = exclusion.cause() == Cause.REMOVED ? 0 : 1;

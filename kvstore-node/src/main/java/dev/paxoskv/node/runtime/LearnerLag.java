@@ -4,29 +4,26 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterView;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
  * Measures how old the newest state is that each learner is known to have. The leader does that, because a learner that is down
  * or cut off reports nothing, and because it takes only one clock.
  */
-final class LearnerLag implements AutoCloseable {
+final class LearnerLag {
     /** The lag of a learner that is behind all samples keeps growing until it reaches the oldest one. */
     private static final int MAX_SAMPLES = 3600;
 
     private final MeterRegistry registry;
-    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("learner-lag").daemon().factory());
 
     /** The last time at which the log ended at each index. */
     private final NavigableMap<Long, Long> samples = new TreeMap<>();
@@ -52,8 +49,8 @@ final class LearnerLag implements AutoCloseable {
     }
 
     /** Takes a sample every second. */
-    void start(Supplier<ClusterView> cluster) {
-        var _ = timer.scheduleWithFixedDelay(() -> sample(cluster.get()), 1, 1, TimeUnit.SECONDS);
+    void start(PeriodicTasks tasks, Supplier<ClusterView> cluster) {
+        tasks.every("learner lag", Duration.ofSeconds(1), () -> sample(cluster.get()));
     }
 
     private void sample(ClusterView view) {
@@ -90,10 +87,5 @@ final class LearnerLag implements AutoCloseable {
             lag.completeAt = reached.getValue();
         }
         lag.seconds = (nanos - lag.completeAt) / 1e9;
-    }
-
-    @Override
-    public void close() {
-        timer.shutdownNow();
     }
 }

@@ -13,6 +13,7 @@ import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.space.DataMemory;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -94,6 +95,9 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         bytesSent = counter("paxoskv.peer.sent.bytes", "Bytes sent to peers");
         messagesReceived = counter("paxoskv.peer.received.messages", "Messages received from peers");
         bytesReceived = counter("paxoskv.peer.received.bytes", "Bytes received from peers");
+        FunctionCounter.builder("paxoskv.task.failures", PeriodicTasks.class, _ -> (double) PeriodicTasks.failures())
+                .description("Runs of background tasks that ended with an unexpected error")
+                .register(registry);
     }
 
     private Counter counter(String name, String description) {

@@ -2,9 +2,8 @@ package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.replica.ReplicatedStore;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import dev.paxoskv.node.scope.PeriodicTasks;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
@@ -13,12 +12,10 @@ import org.jboss.logging.Logger;
  * Warns when a node begins to serve other machines without authentication. Whether authentication is enabled is part of
  * the replicated state, so it is known only when the node is ready, and can change at any time.
  */
-final class OpenAccessWarning implements AutoCloseable {
+final class OpenAccessWarning {
     private static final Logger LOG = Logger.getLogger(OpenAccessWarning.class);
-    private static final long INTERVAL_SECONDS = 1;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("open-access").factory());
     private final NodeConfig config;
     private final BooleanSupplier isReady;
     private final BooleanSupplier hasLogins;
@@ -36,10 +33,10 @@ final class OpenAccessWarning implements AutoCloseable {
         this.log = log;
     }
 
-    /** Checks in the background until this is closed. */
-    void start() {
+    /** Checks in the background. */
+    void start(PeriodicTasks tasks) {
         if (config.admitsRemoteClientsWithoutCertificate()) {
-            var _ = timer.scheduleWithFixedDelay(this::check, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+            tasks.every("open access", Duration.ZERO, INTERVAL, this::check);
         }
     }
 
@@ -54,10 +51,5 @@ final class OpenAccessWarning implements AutoCloseable {
                     + " read and change all data: enable authentication, or use TLS with --client-cert-auth");
         }
         hasWarned = isOpen;
-    }
-
-    @Override
-    public void close() {
-        timer.shutdownNow();
     }
 }

@@ -3,11 +3,9 @@ package dev.paxoskv.node.runtime;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.paxoskv.node.executable.NativeCollector;
 import dev.paxoskv.node.memory.Build;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -27,8 +25,7 @@ final class PeriodicGc implements AutoCloseable {
 
     private static final long LEAST_CHANGE_BYTES = 16 << 20;
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("periodic-gc").daemon(true).factory());
+    private final PeriodicTasks timer = new PeriodicTasks("periodic-gc");
 
     private int checks;
     private long dataAtCycle;
@@ -36,16 +33,15 @@ final class PeriodicGc implements AutoCloseable {
     /** Starts a cycle after each interval at the latest. */
     void start(Duration interval, LongSupplier dataBytes) {
         if (Build.current() == Build.NATIVE) {
-            timer.execute(NativeCollector::run);
+            timer.after("garbage collection", Duration.ZERO, NativeCollector::run);
             return;
         }
-        long nanos = interval.toNanos() / CHECKS_PER_INTERVAL;
         Runnable check = () -> {
             if (isDue(dataBytes.getAsLong())) {
                 collect();
             }
         };
-        var _ = timer.scheduleWithFixedDelay(check, nanos, nanos, TimeUnit.NANOSECONDS);
+        timer.every("garbage collection", interval.dividedBy(CHECKS_PER_INTERVAL), check);
     }
 
     /** Counts a check, and returns whether a cycle must follow it. */
@@ -75,11 +71,11 @@ final class PeriodicGc implements AutoCloseable {
 
     /** Whether no more cycles follow. */
     boolean isStopped() {
-        return timer.isShutdown();
+        return timer.isClosed();
     }
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.runtime;
 
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
@@ -10,12 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
@@ -24,7 +23,7 @@ import org.jboss.logging.Logger;
  */
 final class SavedTokenUses implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(SavedTokenUses.class);
-    private static final int INTERVAL_SECONDS = 20;
+    private static final Duration INTERVAL = Duration.ofSeconds(20);
     private static final int ENTRY_BYTES = 2 * Long.BYTES;
 
     /** More than the tokens that a node remembers. */
@@ -32,8 +31,7 @@ final class SavedTokenUses implements AutoCloseable {
 
     private final Path file;
     private final Authenticator authenticator;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("token-uses").daemon().factory());
+    private final PeriodicTasks timer = new PeriodicTasks("token-uses");
     private Map<Long, Long> saved = Map.of();
     private boolean running;
     private boolean failing;
@@ -52,7 +50,7 @@ final class SavedTokenUses implements AutoCloseable {
             LOG.warnf("cannot read %s, so clients may have to log in again: %s", file, failure);
         }
         running = true;
-        var _ = timer.scheduleWithFixedDelay(this::save, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        timer.every("token uses", INTERVAL, this::save);
     }
 
     private Map<Long, Long> read() throws IOException {
@@ -100,7 +98,7 @@ final class SavedTokenUses implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        timer.shutdown();
+        timer.close();
         save();
         running = false;
     }

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.config.ScrubOptions;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.storage.NodeStorage;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -23,8 +23,7 @@ final class Scrubber implements AutoCloseable {
     private final ScrubOptions options;
     private final LongConsumer onCompleted;
     private final AtomicBoolean requested = new AtomicBoolean();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("storage-scrub").daemon(true).factory());
+    private final PeriodicTasks thread = new PeriodicTasks("storage-scrub");
     private volatile boolean closed;
 
     /**
@@ -44,7 +43,7 @@ final class Scrubber implements AutoCloseable {
     void start() {
         long interval = options.interval().toMillis();
         if (interval > 0) {
-            var _ = thread.scheduleWithFixedDelay(this::scrub, firstDelay(interval), interval, TimeUnit.MILLISECONDS);
+            thread.every("scrub", Duration.ofMillis(firstDelay(interval)), options.interval(), this::scrub);
         }
     }
 
@@ -61,7 +60,7 @@ final class Scrubber implements AutoCloseable {
     /** Scrubs as soon as possible. Does nothing if that was requested already and has not started. */
     void request() {
         if (!closed && requested.compareAndSet(false, true)) {
-            thread.execute(this::scrub);
+            thread.after("scrub", Duration.ZERO, this::scrub);
         }
     }
 
@@ -76,8 +75,6 @@ final class Scrubber implements AutoCloseable {
             onCompleted.accept(pace.bytes);
         } catch (CancellationException stopped) {
             LOG.debug("Scrub stopped with the node");
-        } catch (RuntimeException failure) {
-            LOG.error("Scrub failed", failure);
         }
     }
 
@@ -104,6 +101,6 @@ final class Scrubber implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        thread.close();
+        thread.closeAndWait();
     }
 }

@@ -11,6 +11,7 @@ import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Turns;
 import dev.paxoskv.node.service.audit.AuditLog;
@@ -75,6 +76,10 @@ public final class Server {
     private final PeerChannels channels;
     private final PeerServer peers;
     private final ClusterMember node;
+
+    /** For periodic tasks that do not block. */
+    private final PeriodicTasks housekeeping = new PeriodicTasks("housekeeping");
+
     private final PeriodicGc gc = new PeriodicGc();
     private final LearnerLag learnerLag = new LearnerLag(Metrics.globalRegistry);
     private final OpenAccessWarning openAccess;
@@ -164,8 +169,8 @@ public final class Server {
             started.node.start();
             started.listenWhenLoaded(ports);
             started.gc.start(GC_INTERVAL, MemoryPlan.ofProcess()::usedDataBytes);
-            started.openAccess.start();
-            started.learnerLag.start(started.service::view);
+            started.openAccess.start(started.housekeeping);
+            started.learnerLag.start(started.housekeeping, started.service::view);
             started.readyFile.start();
         } catch (IOException | RuntimeException e) {
             started.stop();
@@ -315,8 +320,7 @@ public final class Server {
         current = null;
         consequences.close();
         gc.close();
-        openAccess.close();
-        learnerLag.close();
+        housekeeping.close();
         readyFile.close();
         watches.close();
         etcd.stop(PATIENCE);

@@ -1,4 +1,7 @@
-/** Ties what a client uses to its call or its connection, so that it is released exactly once. */
+/**
+ * Gives resources and work an owner. What a client uses is tied to its call or its connection, so that it is released exactly
+ * once. Periodic work belongs to {@link dev.paxoskv.node.scope.PeriodicTasks}.
+ */
 @NullMarked
 package dev.paxoskv.node.scope;
 

@@ -6,24 +6,24 @@ import dev.paxoskv.node.insight.DeletionSeries;
 import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Keeps the {@link Timeline} of a node: collects the status of all members regularly, and soon after an election. Thread-safe. */
 public final class Chronicle {
-    private static final long INTERVAL_SECONDS = 10;
+    private static final String TASK = "timeline";
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     /** For this long after its start, it is no event that a node does not reach its cluster. */
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -31,8 +31,7 @@ public final class Chronicle {
     private final ReplicatedStore node;
     private final Overview overview;
     private final long started = System.nanoTime();
-    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("timeline").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final PeriodicTasks timer = new PeriodicTasks("timeline");
     private final AtomicBoolean isDue = new AtomicBoolean();
     private final Queue<Applied> undated = new ArrayBlockingQueue<>(Timeline.MAX_EVENTS);
     private final Timeline timeline = new Timeline();
@@ -50,12 +49,13 @@ public final class Chronicle {
 
     /** Starts the regular collections. */
     public void start() {
-        var _ = timer.scheduleWithFixedDelay(this::tick, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        timer.every(TASK, INTERVAL, this::tick);
     }
 
     private void tick() {
         var _ = overview.sharedStatus();
-        var _ = node.read(Consistency.STALE).thenAcceptAsync(view -> count(view, series.check(view)), timer);
+        var _ = node.read(Consistency.STALE)
+                .thenAccept(view -> timer.after(TASK, Duration.ZERO, () -> count(view, series.check(view))));
     }
 
     private synchronized void count(ReadView view, List<Deletion> grown) {
@@ -70,13 +70,10 @@ public final class Chronicle {
     /** The leader or the members have changed. Does not block. */
     public void changed() {
         if (hasBegun && isDue.compareAndSet(false, true)) {
-            var _ = timer.schedule(
-                    () -> {
-                        isDue.set(false);
-                        var _ = overview.sharedStatus();
-                    },
-                    1,
-                    TimeUnit.SECONDS);
+            timer.after(TASK, Duration.ofSeconds(1), () -> {
+                isDue.set(false);
+                var _ = overview.sharedStatus();
+            });
         }
     }
 
@@ -128,7 +125,7 @@ public final class Chronicle {
                         Runnable ask = () -> overview.askForPast(oldest.member(), this::adopt);
                         ask.run();
                         // it notices a series of deletions only at its next collection
-                        var _ = timer.schedule(ask, INTERVAL_SECONDS + 1, TimeUnit.SECONDS);
+                        timer.after(TASK, INTERVAL.plusSeconds(1), ask);
                     });
         }
     }
@@ -142,6 +139,6 @@ public final class Chronicle {
     }
 
     void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

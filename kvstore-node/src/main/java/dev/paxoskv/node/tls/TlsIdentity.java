@@ -5,6 +5,7 @@ import dev.paxoskv.client.internal.tls.CurrentKeyManager;
 import dev.paxoskv.client.internal.tls.Pem;
 import dev.paxoskv.client.internal.tls.Revocations;
 import dev.paxoskv.client.internal.tls.TlsException;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.tls.CertificateSource.PemFiles;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -15,8 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -38,7 +37,7 @@ public final class TlsIdentity implements AutoCloseable {
     private final CurrentKeyManager keys;
     private final CurrentTrustManager members;
     private final CurrentTrustManager clients;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final PeriodicTasks timer = new PeriodicTasks("tls-reload");
     private volatile Revocations revocations = Revocations.NONE;
     private Set<String> lastProblems = Set.of();
 
@@ -123,17 +122,7 @@ public final class TlsIdentity implements AutoCloseable {
     /** Checks the files for changes in the background until this is closed. */
     public void follow() {
         warnIfDistrusted();
-        Thread.ofVirtual().name("tls-reload").start(this::run);
-    }
-
-    private void run() {
-        try {
-            while (!closed.await(options.reloadInterval().toNanos(), TimeUnit.NANOSECONDS)) {
-                reload();
-            }
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
+        timer.every("TLS reload", options.reloadInterval(), this::reload);
     }
 
     private interface Reload {
@@ -274,6 +263,6 @@ public final class TlsIdentity implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        timer.close();
     }
 }

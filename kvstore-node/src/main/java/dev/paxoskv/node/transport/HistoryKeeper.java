@@ -4,6 +4,7 @@ import dev.paxoskv.node.codec.StandingCodec;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.paxos.standing.Standing.State;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -77,7 +78,7 @@ public final class HistoryKeeper implements AutoCloseable {
         try {
             while (!closed) {
                 long begun = System.nanoTime();
-                save();
+                PeriodicTasks.runGuarded("history", this::save);
                 long pause = PAUSE_PER_SAVE * (System.nanoTime() - begun);
                 var _ = wakeUps.tryAcquire(
                         Math.clamp(pause, INTERVAL.toNanos(), LONGEST_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);

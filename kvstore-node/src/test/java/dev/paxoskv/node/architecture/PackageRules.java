@@ -16,6 +16,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Timer;
 import org.jspecify.annotations.NullMarked;
 
 /** The package rules as ArchUnit rules, for any tree of packages laid out by {@link PackageTable}. */
@@ -34,6 +35,10 @@ final class PackageRules {
     /** What a service returns after it has checked the permission, and classes with only functions on data. */
     private static final Set<String> HANDED_TO_ADAPTERS =
             Set.of("Watcher", "KeyChange", "Quota", "VersionCursor", "Keys");
+
+    /** The methods of the JDK, Netty and Vert.x that repeat a task. */
+    private static final Set<String> REPEATING =
+            Set.of("scheduleAtFixedRate", "scheduleWithFixedDelay", "setPeriodic", "periodicStream");
 
     private final PackageTable table;
 
@@ -104,6 +109,18 @@ final class PackageRules {
                 || Throwable.class.isAssignableFrom(type.reflect())
                 || type.reflect().isSealed();
         return !isData && !HANDED_TO_ADAPTERS.contains(type.getSimpleName());
+    }
+
+    /** Elsewhere, the first exception would end a periodic task without a trace. */
+    ArchRule onlyOneClassSchedulesPeriodicWork() {
+        return noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName(table.root() + ".scope.PeriodicTasks")
+                .should()
+                .accessTargetWhere(describe(
+                        "a task is repeated",
+                        access -> REPEATING.contains(access.getName())
+                                || access.getTargetOwner().isEquivalentTo(Timer.class)));
     }
 
     ArchRule packagesAreFreeOfCycles() {

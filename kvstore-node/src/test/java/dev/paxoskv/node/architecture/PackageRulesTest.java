@@ -51,6 +51,15 @@ class PackageRulesTest {
     }
 
     @Test
+    void onlyOneClassSchedulesPeriodicWork() {
+        rules.onlyOneClassSchedulesPeriodicWork().check(node);
+        assertThat(failures(rulesOfBroken.onlyOneClassSchedulesPeriodicWork()))
+                .singleElement()
+                .asString()
+                .contains("OwnTimer.repeat");
+    }
+
+    @Test
     void packagesAreFreeOfCycles() {
         rules.packagesAreFreeOfCycles().check(node);
         rules.topLevelPackagesAreFreeOfCycles().check(node);

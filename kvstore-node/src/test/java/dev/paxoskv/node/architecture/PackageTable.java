@@ -62,13 +62,14 @@ final class PackageTable {
             entry("input", Set.of()),
             entry("memory", Set.of()),
             entry("executable", Set.of("memory")),
-            entry("tls", Set.of("network")),
+            entry("tls", Set.of("network", "scope")),
             entry("network", Set.of("scope")),
             entry("scope", Set.of()),
             entry("packed", Set.of()),
             entry(
                     "transport",
                     Set.of(
+                            "scope",
                             "paxos.standing",
                             "paxos.model",
                             "paxos.message",
@@ -82,6 +83,7 @@ final class PackageTable {
             entry(
                     "replica",
                     Set.of(
+                            "scope",
                             "paxos.standing",
                             "apply",
                             "paxos.model",
@@ -120,7 +122,7 @@ final class PackageTable {
             entry("service.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
             entry("service.audit", Set.of("storage")),
-            entry("service.auth", Set.of("memory", "statemachine", "replica", "tls")),
+            entry("service.auth", Set.of("scope", "memory", "statemachine", "replica", "tls")),
             entry(
                     "service",
                     Set.of(
@@ -208,6 +210,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "scope",
                             "paxos.standing",
                             "executable",
                             "network",

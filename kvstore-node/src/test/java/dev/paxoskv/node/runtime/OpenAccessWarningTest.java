@@ -23,21 +23,20 @@ class OpenAccessWarningTest {
 
     @Test
     void warnsOnceForEachPeriodWithoutAuthentication() {
-        try (OpenAccessWarning warning = warning(Map.of("paxoskv.listen", "0.0.0.0", "paxoskv.insecure", "true"))) {
-            isReady = false;
-            warning.check();
-            assertThat(log).isEmpty();
-            isReady = true;
-            warning.check();
-            warning.check();
-            assertThat(log).singleElement().asString().contains("without authentication");
-            hasLogins = true;
-            warning.check();
-            assertThat(log).hasSize(1);
-            hasLogins = false;
-            warning.check();
-            assertThat(log).hasSize(2);
-        }
+        OpenAccessWarning warning = warning(Map.of("paxoskv.listen", "0.0.0.0", "paxoskv.insecure", "true"));
+        isReady = false;
+        warning.check();
+        assertThat(log).isEmpty();
+        isReady = true;
+        warning.check();
+        warning.check();
+        assertThat(log).singleElement().asString().contains("without authentication");
+        hasLogins = true;
+        warning.check();
+        assertThat(log).hasSize(1);
+        hasLogins = false;
+        warning.check();
+        assertThat(log).hasSize(2);
     }
 
     @Test
@@ -58,9 +57,8 @@ class OpenAccessWarningTest {
 
     private boolean warns(Map<String, String> settings) {
         log.clear();
-        try (OpenAccessWarning warning = warning(settings)) {
-            warning.check();
-        }
+        OpenAccessWarning warning = warning(settings);
+        warning.check();
         return !log.isEmpty();
     }
 

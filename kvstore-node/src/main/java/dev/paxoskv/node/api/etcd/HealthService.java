@@ -6,13 +6,14 @@ import dev.paxoskv.etcd.HealthCheckResponse.ServingStatus;
 import dev.paxoskv.etcd.HealthGrpc;
 import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -34,7 +35,7 @@ final class HealthService extends HealthGrpc.HealthImplBase {
     HealthService(Supplier<NodeStatus> node, EventLoops loops, ScheduledExecutorService timer) {
         this.node = node;
         this.loops = loops;
-        var _ = timer.scheduleAtFixedRate(this::report, 1, 1, TimeUnit.SECONDS);
+        var _ = PeriodicTasks.repeatOn(timer, "health streams", Duration.ofSeconds(1), this::report);
     }
 
     /** Ends the streams of all clients: they can continue at another node. Thread-safe. */

@@ -5,6 +5,7 @@ import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
 import dev.paxoskv.node.admission.CallAttributes;
 import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.watch.ProgressRule;
 import io.grpc.Context;
@@ -17,10 +18,10 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** etcd's service {@code Watch}. Each stream runs on the event loop of its connection. */
 final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterceptor {
@@ -42,9 +43,8 @@ final class WatchService extends WatchGrpc.WatchImplBase implements ServerInterc
         this.calls = calls;
         this.mostWatchers = mostWatchers;
         progress = calls.services().watching().progressRule();
-        long millis = progress.interval().toMillis();
-        var _ = timer.scheduleAtFixedRate(this::eachSecond, 1, 1, TimeUnit.SECONDS);
-        var _ = timer.scheduleWithFixedDelay(this::reportProgress, millis, millis, TimeUnit.MILLISECONDS);
+        var _ = PeriodicTasks.repeatOn(timer, "watch progress", Duration.ofSeconds(1), this::eachSecond);
+        var _ = PeriodicTasks.repeatOn(timer, "watch progress", progress.interval(), this::reportProgress);
     }
 
     ServerServiceDefinition definition() {

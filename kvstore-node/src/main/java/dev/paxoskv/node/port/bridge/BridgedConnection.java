@@ -5,6 +5,7 @@ import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.api.etcd.EventLoops;
 import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.port.grpc.CallLimits;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.scope.Scope;
 import io.grpc.Attributes;
 import io.netty.buffer.ByteBuf;
@@ -15,11 +16,11 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /** A connection of the HTTP port that has carried a gRPC call. Runs on its event loop. */
 final class BridgedConnection extends ChannelInboundHandlerAdapter {
@@ -53,8 +54,8 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
         if (connection == null) {
             connection = new BridgedConnection(request, channel);
             channel.pipeline().addFirst(connection);
-            Future<?> pings = channel.eventLoop()
-                    .scheduleAtFixedRate(connection::ping, PING_SECONDS, PING_SECONDS, TimeUnit.SECONDS);
+            Future<?> pings = PeriodicTasks.repeatOn(
+                    channel.eventLoop(), "ping", Duration.ofSeconds(PING_SECONDS), connection::ping);
             connection.scope.onEnd(() -> pings.cancel(false));
         }
         return connection;

@@ -1,15 +1,16 @@
 package dev.paxoskv.node.port.grpc;
 
 import dev.paxoskv.etcd.WatchGrpc;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -32,7 +33,7 @@ public final class LeaderRequirement implements ServerInterceptor {
 
     public LeaderRequirement(BooleanSupplier hasLeader, ScheduledExecutorService timer) {
         this.hasLeader = hasLeader;
-        var _ = timer.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+        var _ = PeriodicTasks.repeatOn(timer, "leader check", Duration.ofSeconds(1), this::check);
     }
 
     private void check() {

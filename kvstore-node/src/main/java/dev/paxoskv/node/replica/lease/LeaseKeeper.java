@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
@@ -11,7 +12,6 @@ import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class LeaseKeeper implements RenewalBackup, AutoCloseable {
-    private static final Logger LOG = Logger.getLogger(LeaseKeeper.class);
+    private static final String TASK = "lease expiry";
     private static final long LOOK_MILLIS = 100;
 
     private final ReplicatedStore service;
@@ -62,7 +62,7 @@ public final class LeaseKeeper implements RenewalBackup, AutoCloseable {
         LeaseTable table = newest;
         // Without leases, the next task is to start the TTL of a new one.
         timer.after(table != null && table.size() == 0 ? LeaseClock.RENEWAL_INTERVAL_MILLIS : LOOK_MILLIS, () -> {
-            look();
+            PeriodicTasks.runGuarded(TASK, this::look);
             start();
         });
     }
@@ -102,11 +102,8 @@ public final class LeaseKeeper implements RenewalBackup, AutoCloseable {
     }
 
     private void look() {
-        try {
-            var _ = service.read(Consistency.STALE).thenAccept(view -> look(view.leases()));
-        } catch (RuntimeException failure) {
-            LOG.error("failed to check the leases for expiry; retrying", failure);
-        }
+        var _ = service.read(Consistency.STALE)
+                .thenAccept(view -> PeriodicTasks.runGuarded(TASK, () -> look(view.leases())));
     }
 
     private synchronized void look(LeaseTable leases) {

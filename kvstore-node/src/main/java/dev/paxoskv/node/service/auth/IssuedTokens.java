@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service.auth;
 
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.command.Principal;
 import java.io.IOException;
@@ -8,9 +9,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +31,7 @@ final class IssuedTokens implements AutoCloseable {
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
     private final AtomicLong verifiedBytes = new AtomicLong();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("issuer-timer").factory());
+    private final PeriodicTasks timer = new PeriodicTasks("issuer-timer");
 
     IssuedTokens(List<IssuerOptions> issuers, LongSupplier millis) {
         this.issuers = issuers.stream()
@@ -47,8 +44,7 @@ final class IssuedTokens implements AutoCloseable {
     /** Looks for old keys at this interval, so that a key that its issuer withdraws is dropped even while no token arrives. */
     void start(Duration interval) {
         for (TokenIssuer issuer : issuers) {
-            var _ = timer.scheduleWithFixedDelay(
-                    issuer::refreshIfOld, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+            timer.every("issuer keys", interval, issuer::refreshIfOld);
         }
     }
 
@@ -61,7 +57,7 @@ final class IssuedTokens implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 
     private record Verified(List<String> users, long until, long expiry) {}

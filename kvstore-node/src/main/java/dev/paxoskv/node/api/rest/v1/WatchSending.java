@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest.v1;
 import dev.paxoskv.node.admission.CredentialCheck;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Subscription;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
@@ -12,9 +13,10 @@ import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,11 +74,14 @@ final class WatchSending implements Subscription.Client<Void> {
                         response.putHeader("X-KV-Cluster-Id", genesis.cluster().toString()));
         services.watching().onLeaderLoss(exchange.context(), () -> interrupt("this node has no leader"));
         Watcher watcher = subscription.watch(request, 0);
-        Vertx vertx = exchange.routing().vertx();
         long millis = Math.min(
                 QUIET_MILLIS, services.watching().progressRule().interval().toMillis());
-        long timer = vertx.setPeriodic(millis, _ -> reportIfQuiet(watcher));
-        exchange.scope().onEnd(() -> vertx.cancelTimer(timer));
+        Future<?> timer = PeriodicTasks.repeatOn(
+                exchange.connection().loop(),
+                "watch progress",
+                Duration.ofMillis(millis),
+                () -> reportIfQuiet(watcher));
+        exchange.scope().onEnd(() -> timer.cancel(false));
         progress(0, Math.max(1, request.revision() - 1)); // the client can resume before the first change
     }
 
