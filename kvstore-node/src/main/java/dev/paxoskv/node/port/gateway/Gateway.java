@@ -70,39 +70,23 @@ final class Gateway {
             entry("auth/role/revoke", "etcdserverpb.Auth/RoleRevokePermission"));
 
     private final List<ServerServiceDefinition> services;
-    private final int maxAnswerBytes;
 
     /** Created with the first request, to keep the start of a node fast. */
-    private final Map<String, Route> routes = new ConcurrentHashMap<>();
+    private final Map<String, ServerMethodDefinition<Object, Object>> routes = new ConcurrentHashMap<>();
 
-    /**
-     * Creates a gateway to these services.
-     *
-     * @param maxAnswerBytes the size of an answer before its conversion to JSON
-     */
-    Gateway(List<ServerServiceDefinition> services, int maxAnswerBytes) {
+    Gateway(List<ServerServiceDefinition> services) {
         this.services = services;
-        this.maxAnswerBytes = maxAnswerBytes;
     }
 
-    private @Nullable Route route(String path) {
+    @SuppressWarnings("unchecked") // the messages come from the marshallers of the method
+    private @Nullable ServerMethodDefinition<Object, Object> route(String path) {
         String name = METHODS.get(path);
         return services.stream()
                 .map(service -> service.getMethod(String.valueOf(name)))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(method -> new Route(method, maxAnswerBytes))
+                .map(method -> (ServerMethodDefinition<Object, Object>) method)
                 .orElse(null);
-    }
-
-    private record Route(ServerMethodDefinition<Object, Object> method, JsonMessages messages) {
-        @SuppressWarnings("unchecked") // the messages come from the marshallers of the method
-        Route(ServerMethodDefinition<?, ?> method, int maxAnswerBytes) {
-            this(
-                    (ServerMethodDefinition<Object, Object>) method,
-                    new JsonMessages(
-                            ((ServerMethodDefinition<Object, Object>) method).getMethodDescriptor(), maxAnswerBytes));
-        }
     }
 
     /** Calls the method of a path. */
@@ -115,9 +99,9 @@ final class Gateway {
 
     /** Returns a call that has not started. If the path has no method, sends an error and returns null. */
     @Nullable GatewayCall call(String path, CallHeaders headers, GatewayAnswer answer) {
-        Route route = routes.computeIfAbsent(path, this::route);
-        if (route != null) {
-            return new GatewayCall(route.method(), route.messages(), headers, answer);
+        ServerMethodDefinition<Object, Object> method = routes.computeIfAbsent(path, this::route);
+        if (method != null) {
+            return new GatewayCall(method, headers, answer);
         }
         if (METHODS.containsKey(path)) {
             reject(answer, Status.UNIMPLEMENTED.withDescription("unknown method " + METHODS.get(path)));

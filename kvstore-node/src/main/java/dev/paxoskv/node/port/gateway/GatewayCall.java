@@ -1,8 +1,6 @@
 package dev.paxoskv.node.port.gateway;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.gson.JsonObject;
+import com.google.protobuf.Message;
 import dev.paxoskv.node.admission.CallAttributes;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -29,32 +27,25 @@ final class GatewayCall extends ServerCall<Object, Object> {
     private static final Logger LOG = Logger.getLogger(GatewayCall.class);
 
     private final ServerMethodDefinition<Object, Object> method;
-    private final JsonMessages messages;
     private final CallHeaders headers;
     private final GatewayAnswer answer;
-    private final boolean streams;
+    private final ResponseWriter responses;
 
     private final AtomicBoolean closed = new AtomicBoolean();
-    private Iterator<Object> requests = Collections.emptyIterator();
+    private Iterator<Message> requests = Collections.emptyIterator();
     private @Nullable Bodies later;
     private long demand;
     private boolean delivering;
     private ServerCall.@Nullable Listener<Object> service;
     private Context.@Nullable CancellableContext deadline;
-    private byte[] only = {};
-    private volatile boolean begun;
     private volatile boolean canceled;
 
-    GatewayCall(
-            ServerMethodDefinition<Object, Object> method,
-            JsonMessages messages,
-            CallHeaders headers,
-            GatewayAnswer answer) {
+    GatewayCall(ServerMethodDefinition<Object, Object> method, CallHeaders headers, GatewayAnswer answer) {
         this.method = method;
-        this.messages = messages;
         this.headers = headers;
         this.answer = answer;
-        streams = !method.getMethodDescriptor().getType().serverSendsOneMessage();
+        boolean streams = !method.getMethodDescriptor().getType().serverSendsOneMessage();
+        responses = new ResponseWriter(answer, streams, () -> tell(this::ready));
     }
 
     /** The bodies that follow the first one. */
@@ -66,12 +57,12 @@ final class GatewayCall extends ServerCall<Object, Object> {
     /** Starts the call. {@code more} is null if the body has all messages. */
     void start(byte[] body, @Nullable Bodies more) {
         later = method.getMethodDescriptor().getType().clientSendsOneMessage() ? null : more;
+        answer.onChange(responses::resume, this::cancel);
         try {
-            requests = messages.requests(body).iterator();
+            requests = JsonRequests.parse(getMethodDescriptor(), body).iterator();
             String timeout = headers.metadata().get(CallDeadline.HEADER);
             Context context = timeout == null ? Context.ROOT : expiringAfter(timeout);
             context.run(() -> service = method.getServerCallHandler().startCall(this, headers.metadata()));
-            answer.onChange(() -> tell(this::ready), this::cancel);
         } catch (RuntimeException e) {
             fail(e);
         }
@@ -128,7 +119,7 @@ final class GatewayCall extends ServerCall<Object, Object> {
         byte[] body = (requests.hasNext() || later == null) ? null : later.next();
         if (body != null) {
             try {
-                requests = messages.requests(body).iterator();
+                requests = JsonRequests.parse(getMethodDescriptor(), body).iterator();
             } catch (StatusRuntimeException invalid) {
                 end(invalid.getStatus(), Listener::onCancel); // the service did not end the call itself
             }
@@ -144,6 +135,7 @@ final class GatewayCall extends ServerCall<Object, Object> {
 
     private void cancel() {
         canceled = true;
+        responses.discard();
         if (closed.compareAndSet(false, true)) {
             tellEnd(Listener::onCancel);
         }
@@ -176,21 +168,8 @@ final class GatewayCall extends ServerCall<Object, Object> {
 
     @Override
     public void sendMessage(Object message) {
-        if (closed.get()) {
-            return;
-        }
-        String json;
-        try {
-            json = messages.answer(message);
-        } catch (StatusRuntimeException tooLarge) {
-            end(tooLarge.getStatus(), Listener::onCancel); // the service did not end the call itself
-            return;
-        }
-        if (streams) {
-            begun = true;
-            answer.sendPart(("{\"result\":" + json + "}\n").getBytes(UTF_8));
-        } else {
-            only = json.getBytes(UTF_8);
+        if (!closed.get()) {
+            responses.send((Message) message);
         }
     }
 
@@ -200,36 +179,14 @@ final class GatewayCall extends ServerCall<Object, Object> {
     }
 
     private void end(Status status, Consumer<Listener<Object>> event) {
-        if (!closed.compareAndSet(false, true)) {
-            return;
-        }
-        if (!status.isOk() && !begun) {
-            reject(status);
-        } else if (!streams) {
-            answer.send(200, HttpAnswer.JSON, only);
-        } else {
-            if (!status.isOk()) {
-                JsonObject error = new JsonObject();
-                error.add("error", Gateway.jsonInStream(status));
-                answer.sendPart((error + "\n").getBytes(UTF_8));
-            }
-            answer.end();
-        }
-        answer.execute(() -> tellEnd(event));
-    }
-
-    /** etcd has another form of errors for methods that stream. */
-    private void reject(Status status) {
-        if (streams) {
-            Gateway.rejectStream(answer, status);
-        } else {
-            Gateway.reject(answer, status);
+        if (closed.compareAndSet(false, true)) {
+            answer.execute(() -> responses.close(status, () -> tellEnd(event)));
         }
     }
 
     @Override
     public boolean isReady() {
-        return answer.isReady();
+        return responses.isReady();
     }
 
     @Override

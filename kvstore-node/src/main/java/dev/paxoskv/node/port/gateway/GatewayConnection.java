@@ -3,6 +3,7 @@ package dev.paxoskv.node.port.gateway;
 import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.HeadLimit;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -17,6 +18,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -39,6 +41,7 @@ final class GatewayConnection extends SimpleChannelInboundHandler<HttpObject> im
     private @Nullable ArrivingRequest request;
     private @Nullable HttpAnswer answer;
     private boolean knowsChunks;
+    private long restOfChunk;
     private boolean closing;
 
     /** @param headLimit the handler that limits the heads of this connection */
@@ -99,7 +102,7 @@ final class GatewayConnection extends SimpleChannelInboundHandler<HttpObject> im
 
     private HttpAnswer answer() {
         request = null;
-        answer = new HttpAnswer(channel.eventLoop(), this);
+        answer = new HttpAnswer(channel, this);
         return answer;
     }
 
@@ -115,7 +118,33 @@ final class GatewayConnection extends SimpleChannelInboundHandler<HttpObject> im
     }
 
     @Override
+    public void beginChunk(long length) {
+        if (knowsChunks) {
+            restOfChunk = length;
+            writeUnframed(ByteBufUtil.writeAscii(channel.alloc(), Long.toHexString(length) + "\r\n"));
+        }
+    }
+
+    private void continueChunk(ByteBuf part) {
+        restOfChunk -= part.readableBytes();
+        writeUnframed(part);
+        if (restOfChunk == 0) {
+            writeUnframed(ByteBufUtil.writeAscii(channel.alloc(), "\r\n"));
+        }
+        channel.flush();
+    }
+
+    /** Skips Netty's encoder, which makes a chunk of each write. */
+    private void writeUnframed(ByteBuf bytes) {
+        var _ = channel.pipeline().context(HttpServerCodec.class).write(bytes);
+    }
+
+    @Override
     public void write(ByteBuf part, boolean isLast) {
+        if (restOfChunk > 0) {
+            continueChunk(part);
+            return;
+        }
         ChannelFuture written =
                 channel.writeAndFlush(isLast ? new DefaultLastHttpContent(part) : new DefaultHttpContent(part));
         if (isLast) {

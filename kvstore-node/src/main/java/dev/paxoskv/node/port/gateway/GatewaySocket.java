@@ -4,6 +4,8 @@ import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.HeadLimit;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -19,7 +21,6 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
@@ -29,14 +30,13 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One call of the JSON gateway over a WebSocket, as etcd offers it. Each message of the client is a request, and each line of
  * the response is a text message. The call starts with the first message, and the connection ends with the call.
  *
- * <p>Only the methods of {@link GatewayAnswer} may run outside the event loop of the connection.
+ * <p>Runs on the event loop of the connection, except where {@link GatewayAnswer} allows any thread.
  */
 final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> implements GatewayAnswer {
     /** Up to this size, the {@link HeadLimit} limits the memory and the time of a message that is arriving. */
@@ -50,6 +50,11 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     /** The approximate memory for a waiting message, without its bytes. */
     private static final int OBJECT_BYTES = 64;
 
+    // The head of a frame, from section 5.2 of RFC 6455. Netty's encoder needs the whole payload at once.
+    private static final int FINAL_TEXT_FRAME = 0x81;
+    private static final int LENGTH_IN_16_BITS = 126;
+    private static final int LENGTH_IN_64_BITS = 127;
+
     private final Gateway gateway;
     private final String path;
     private final CallHeaders headers;
@@ -58,11 +63,15 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     private final Budget budget;
     private final Scope scope;
     private final Queue<byte[]> waiting = new ArrayDeque<>();
-    private final AtomicInteger unwritten = new AtomicInteger();
     private long waitingBytes;
     private @Nullable ByteArrayOutputStream arriving;
     private boolean started;
     private boolean closed;
+    private boolean inFrame;
+
+    /** The latest pong, or the close frame, while it waits for the end of a text frame. */
+    private @Nullable WebSocketFrame control;
+
     private @Nullable GatewayCall call;
     private Runnable whenReady = () -> {};
     private Runnable whenGone = () -> {};
@@ -111,9 +120,9 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
         if (frame instanceof CloseWebSocketFrame) {
             close(WebSocketCloseStatus.NORMAL_CLOSURE);
         } else if (frame instanceof PingWebSocketFrame) {
-            if (channel.isWritable()) { // answers to a client that does not read would pile up
-                var _ = channel.writeAndFlush(
-                        new PongWebSocketFrame(frame.content().retain()));
+            if (inFrame || channel.isWritable()) { // answers to a client that does not read would pile up
+                control = new PongWebSocketFrame(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(frame.content())));
+                writeControl();
             }
         } else if (!(frame instanceof PongWebSocketFrame)) {
             receive(frame);
@@ -173,40 +182,68 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     private void close(WebSocketCloseStatus status) {
         if (!closed) {
             closed = true;
-            var _ = channel.writeAndFlush(new CloseWebSocketFrame(status)).addListener(ChannelFutureListener.CLOSE);
+            control = new CloseWebSocketFrame(status);
+            writeControl();
         }
     }
 
-    private void write(byte[] text, int length) {
-        if (!closed) {
-            var _ = channel.writeAndFlush(new TextWebSocketFrame(Unpooled.wrappedBuffer(text, 0, length)));
+    private void writeControl() {
+        WebSocketFrame frame = control;
+        if (frame != null && !inFrame) {
+            control = null;
+            var _ = channel.writeAndFlush(frame)
+                    .addListener(closed ? ChannelFutureListener.CLOSE : ChannelFutureListener.CLOSE_ON_FAILURE);
         }
     }
 
     @Override
     public void send(int status, String contentType, byte[] body) {
-        execute(() -> write(body, body.length));
-        end();
-    }
-
-    @Override
-    public void sendPart(byte[] part) {
-        unwritten.incrementAndGet();
         execute(() -> {
-            write(part, part.length - 1);
-            unwritten.decrementAndGet();
-            ready();
+            beginMessage(body.length, false);
+            writePiece(body, true);
+            end();
         });
     }
 
     @Override
-    public void end() {
-        execute(() -> close(WebSocketCloseStatus.NORMAL_CLOSURE));
+    public void beginMessage(long length, boolean inStream) {
+        if (closed) {
+            return;
+        }
+        ByteBuf head = channel.alloc().buffer(2 + Long.BYTES).writeByte(FINAL_TEXT_FRAME);
+        if (length < LENGTH_IN_16_BITS) {
+            head.writeByte((int) length);
+        } else if (length < 1 << Short.SIZE) {
+            head.writeByte(LENGTH_IN_16_BITS).writeShort((int) length);
+        } else {
+            head.writeByte(LENGTH_IN_64_BITS).writeLong(length);
+        }
+        inFrame = true;
+        var _ = channel.write(head);
     }
 
     @Override
-    public boolean isReady() {
-        return unwritten.get() == 0 && channel.isWritable();
+    public void writePiece(byte[] piece, boolean isLast) {
+        if (inFrame) {
+            var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(piece));
+            inFrame = !isLast;
+            writeControl();
+        }
+    }
+
+    @Override
+    public void end() {
+        close(WebSocketCloseStatus.NORMAL_CLOSURE);
+    }
+
+    @Override
+    public boolean isWritable() {
+        return channel.isWritable();
+    }
+
+    @Override
+    public ByteBufAllocator allocator() {
+        return channel.alloc();
     }
 
     @Override
@@ -220,15 +257,11 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
         channel.eventLoop().execute(task);
     }
 
-    private void ready() {
-        if (isReady()) {
-            whenReady.run();
-        }
-    }
-
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        ready();
+        if (isWritable()) {
+            whenReady.run();
+        }
     }
 
     @Override

@@ -63,7 +63,7 @@ final class Http2Exchange implements HttpAnswer.Output {
         this.limits = limits;
         this.unwrittenOfConnection = unwrittenOfConnection;
         connection = ClientConnection.of(context.channel());
-        answer = new HttpAnswer(connection.loop(), this);
+        answer = new HttpAnswer(context.channel(), this);
         scope = connection.scope().onEnd(answer::gone);
     }
 

@@ -3,14 +3,14 @@ package dev.paxoskv.node.port.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The response to a request, complete or in any number of parts. One thread at a time may send; the event loop of the
@@ -20,10 +20,15 @@ final class HttpAnswer implements GatewayAnswer {
     static final String JSON = "application/json";
     static final String TEXT = "text/plain; charset=utf-8";
 
+    private static final byte[] LINE_END = {'\n'};
+
     /** A connection with HTTP/1.1, or a stream of HTTP/2. */
     interface Output {
         /** Writes without a flush. A response without a {@code Content-Length} can have any length. */
         void writeHead(HttpResponse head);
+
+        /** Announces that the next parts, with so many bytes in all, belong into one chunk if the protocol has chunks. */
+        default void beginChunk(long length) {}
 
         /** Sends and releases a part of the body. */
         void write(ByteBuf part, boolean isLast);
@@ -35,16 +40,16 @@ final class HttpAnswer implements GatewayAnswer {
         void abort();
     }
 
-    private final Executor loop;
+    private final Channel channel;
     private final Output output;
-    private final AtomicInteger unwritten = new AtomicInteger();
+    private boolean hasLines;
     private boolean begun;
     private boolean ended;
     private Runnable whenReady = () -> {};
     private Runnable whenGone = () -> {};
 
-    HttpAnswer(Executor loop, Output output) {
-        this.loop = loop;
+    HttpAnswer(Channel channel, Output output) {
+        this.channel = channel;
         this.output = output;
     }
 
@@ -67,22 +72,31 @@ final class HttpAnswer implements GatewayAnswer {
     }
 
     @Override
-    public void sendPart(byte[] part) {
-        unwritten.incrementAndGet();
-        execute(() -> {
+    public void beginMessage(long length, boolean inStream) {
+        hasLines = inStream;
+        if (!inStream) {
+            HttpResponse response = head(200, JSON);
+            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, length);
+            writeHead(response);
+        } else if (!ended) {
             beginStream();
-            write(Unpooled.wrappedBuffer(part), false);
-            unwritten.decrementAndGet();
-            ready();
-        });
+            output.beginChunk(length + LINE_END.length);
+        }
+    }
+
+    @Override
+    public void writePiece(byte[] piece, boolean isLast) {
+        if (isLast && hasLines) {
+            write(Unpooled.wrappedBuffer(piece, LINE_END), false);
+        } else {
+            write(Unpooled.wrappedBuffer(piece), isLast);
+        }
     }
 
     @Override
     public void end() {
-        execute(() -> {
-            beginStream();
-            write(Unpooled.EMPTY_BUFFER, true);
-        });
+        beginStream();
+        write(Unpooled.EMPTY_BUFFER, true);
     }
 
     private void beginStream() {
@@ -126,8 +140,8 @@ final class HttpAnswer implements GatewayAnswer {
     }
 
     @Override
-    public boolean isReady() {
-        return unwritten.get() == 0 && output.isWritable();
+    public boolean isWritable() {
+        return output.isWritable();
     }
 
     @Override
@@ -138,11 +152,16 @@ final class HttpAnswer implements GatewayAnswer {
 
     @Override
     public void execute(Runnable task) {
-        loop.execute(task);
+        channel.eventLoop().execute(task);
+    }
+
+    @Override
+    public ByteBufAllocator allocator() {
+        return channel.alloc();
     }
 
     void ready() {
-        if (isReady()) {
+        if (isWritable()) {
             whenReady.run();
         }
     }

@@ -63,9 +63,7 @@ public final class HttpPort {
             Probes probes,
             HttpLimits limits) {
         this.limits = limits;
-        Gateway gateway = services.isEmpty()
-                ? null
-                : new Gateway(services, limits.memory().json());
+        Gateway gateway = services.isEmpty() ? null : new Gateway(services);
         requests = new HttpRequests(guard, gateway, rest, probes, limits);
     }
 

@@ -70,7 +70,6 @@ class ClientLimitsTest {
     private final Budget requests = new Budget(requestBytes::get);
     private final AtomicLong clock = new AtomicLong();
     private final UnreadAnswers unread = new UnreadAnswers(ANSWER_BYTES, clock::get);
-    private int jsonBytes = JSON_BYTES;
     private LocalEtcd etcd;
     private EtcdConnection client;
 
@@ -88,7 +87,7 @@ class ClientLimitsTest {
                 WATCHERS,
                 2 * CALLS,
                 Duration.ofMinutes(5),
-                new MemoryLimits(requests, arrival, unread, jsonBytes)));
+                new MemoryLimits(requests, arrival, unread, JSON_BYTES)));
         client = new EtcdConnection(etcd.port);
     }
 
@@ -483,16 +482,6 @@ class ClientLimitsTest {
     }
 
     @Test
-    void anExecutedWriteGetsItsAnswerAboveTheLimitForJson() throws IOException {
-        checkOtherClientsAndStop();
-        jsonBytes = 10_000;
-        start();
-        put("a", ByteString.copyFrom(new byte[jsonBytes]));
-        assertThat(post("/v3/kv/deleterange", "{\"key\":\"YQ==\",\"prev_kv\":true}"))
-                .startsWith("HTTP/1.1 200 ");
-    }
-
-    @Test
     void aLargeEventWaitsWhileTheAnswersOfOthersFillTheMemory() throws Exception {
         requestBytes.addAndGet(ANSWER_BYTES); // for the large values
         put("large", LARGE);
@@ -523,18 +512,12 @@ class ClientLimitsTest {
     }
 
     @Test
-    void answersThatAreTooLargeForJsonAreRejected() throws IOException {
+    void theGatewayListsWhatFitsOnlyOnceIntoTheMemory() throws IOException {
         requestBytes.addAndGet(ANSWER_BYTES); // for the large value
         put("a", LARGE);
         assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\"}"))
-                .startsWith("HTTP/1.1 429 ")
-                .doesNotContain("retry-after")
-                .contains("too large for JSON");
-        assertThat(post("/v3/watch", "{\"create_request\":{\"key\":\"YQ==\",\"start_revision\":\"2\"}}"))
-                .contains("\"created\":true", "{\"error\":{\"code\":8,", "too large for JSON");
-        while (etcd.store.watches().clients() > 0) {
-            Await.nextCheck();
-        }
+                .startsWith("HTTP/1.1 200 ")
+                .endsWith("\"count\":\"1\"}");
     }
 
     private String post(String path, String json) throws IOException {

@@ -191,7 +191,7 @@ class RoutingTest {
             int stream = client.beginPost("/v3/kv/range");
             client.sendBody(stream, KEY);
             client.awaitAnswer();
-            assertThat(unread.bytes()).isGreaterThan(400_000);
+            assertThat(unread.bytes()).isBetween(300_000L, 400_000L);
             client.widenAndReset(stream);
             Await.until("the answer is released", PATIENCE, () -> unread.bytes() == 0);
             client.getAndReset("/health");

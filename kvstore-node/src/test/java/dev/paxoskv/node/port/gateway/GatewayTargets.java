@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
-import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Set;
@@ -19,14 +18,11 @@ public final class GatewayTargets {
     private GatewayTargets() {}
 
     /** All targets. */
-    @SuppressWarnings("unchecked")
     public static List<FuzzTarget> all() {
-        JsonMessages messages =
-                new JsonMessages((MethodDescriptor<Object, Object>) (MethodDescriptor<?, ?>) KVGrpc.getTxnMethod(), 0);
         return List.of(new FuzzTarget(
                 "JSON gateway",
                 List.of(TXN.getBytes(UTF_8)),
                 Set.of(StatusRuntimeException.class),
-                messages::requests));
+                body -> JsonRequests.parse(KVGrpc.getTxnMethod(), body)));
     }
 }

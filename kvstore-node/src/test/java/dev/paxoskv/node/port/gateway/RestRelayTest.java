@@ -32,7 +32,7 @@ class RestRelayTest {
             loop.execute(() -> new RestRelay(
                             NodeTls.OFF,
                             new MemoryLimits(new Budget(1 << 20), MemoryLimits.ARRIVAL, new UnreadAnswers(), 0))
-                    .answer(put, new byte[0], client, new HttpAnswer(loop, body)));
+                    .answer(put, new byte[0], client, new HttpAnswer(client, body)));
 
             JsonNode problem = new ObjectMapper().readTree(body.text().get(1, TimeUnit.MINUTES));
             assertThat(problem.path("code").asText()).isEqualTo("not_serving");
