@@ -5,9 +5,11 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.port.EtcdServer;
 import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.port.sites.KnownHosts;
+import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.Turns;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -36,6 +39,7 @@ public final class LocalEtcd implements AutoCloseable {
     final LocalClusterAdmin cluster = new LocalClusterAdmin(store);
     final CompositeMeterRegistry meters = new CompositeMeterRegistry().add(new SimpleMeterRegistry());
     final BlockingQueue<String> audited = new LinkedBlockingQueue<>();
+    final Turns turns;
     /** The port on which the server listens. */
     public final int port;
 
@@ -61,11 +65,22 @@ public final class LocalEtcd implements AutoCloseable {
         this(port, tls, ClientLimits.ofNode());
     }
 
+    LocalEtcd(Function<LocalKeyValueService, Turns> scheduler) throws IOException {
+        this(0, NodeTls.OFF, ClientLimits.ofNode(), scheduler);
+    }
+
     private LocalEtcd(int port, NodeTls tls, ClientLimits limits) throws IOException {
+        this(port, tls, limits, store -> new Turns(store, ReplicaOptions.defaults()));
+    }
+
+    private LocalEtcd(int port, NodeTls tls, ClientLimits limits, Function<LocalKeyValueService, Turns> scheduler)
+            throws IOException {
+        turns = scheduler.apply(store);
         this.limits = limits;
         this.tls = tls;
         services = new Services(
                 new Services.Backend(store, store, store, cluster, cluster, store.watches(), leases),
+                turns,
                 authenticator,
                 tls,
                 audit);
