@@ -8,9 +8,13 @@ test_classes() {
       { sub(/\.java$/, ""); for (i = 1; $0 !~ pattern[i]; i++); sub("/src/test/java/", " "); print part[i], $0 }' .ci/parts -
 }
 
-# Argument: optionally, how the name of a class of the part must end.
+# Argument: optionally, the build that a part must test: jvm or native.
 part_names() {
-  test_classes | awk -v ending="${1:-}$" '$3 ~ ending { print $1 }' | sort -u
+  {
+    test_classes | awk -v build="${1:-}" 'build != "native" || /IT$/ { print $1 }'
+    printf '%s\n' comparison client-libraries
+    [ "${1:-}" = jvm ] || echo etcd-suites # most of its tests allow too little time to start a JVM
+  } | sort -u
 }
 
 # Parts share one build, because each new package also needs new AOT caches.
@@ -23,12 +27,23 @@ build_for_parts() {
   fi
 }
 
+compare_behavior() {
+  kvstore-node/src/bench/compare-behavior --subject "${NATIVE_PAXOSKV:-.}" "$@"
+}
+
 run_part() {
+  local day=$(($(date +%s) / 86400))
+  case $1 in
+    comparison) compare_behavior --seeds "${day}00-${day}99" ;;
+    client-libraries) install_node && kvstore-node/src/bench/client-libraries ;;
+    etcd-suites) install_package ip iproute2 && kvstore-node/src/bench/etcd-suites --jobs 2 ;;
+    *) run_test_classes "$1" ;;
+  esac
+}
+
+run_test_classes() {
   local classes units integration modules options=()
-  classes=$(test_classes | grep "^$1 .*${NATIVE_PAXOSKV:+IT}$") || {
-    echo "The part $1 has no test of the native executable."
-    return
-  }
+  classes=$(test_classes | grep "^$1 .*${NATIVE_PAXOSKV:+IT}$")
   units=$(awk '/Test$/ { print $3 }' <<<"$classes" | paste -s -d, -)
   integration=$(awk '/IT$/ { print $3 }' <<<"$classes" | paste -s -d, -)
   modules=$(awk '{ print $2 }' <<<"$classes" | sort -u | paste -s -d, -)

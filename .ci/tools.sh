@@ -47,6 +47,12 @@ build_etcd() (
     go build -o bin/etcdctl go.etcd.io/etcd/etcdctl/v3
 )
 
+install_etcd() {
+  PATH=$PATH:$PWD/target/etcd/bin
+  { command -v etcd && command -v etcdctl && command -v etcdutl; } >/dev/null || build_etcd 2>target/etcd.log ||
+    { cat target/etcd.log >&2 && return 1; }
+}
+
 install_patroni() {
   PATH=$PATH:$PWD/target/postgresql/bin:$PWD/target/patroni/bin
   command -v initdb >/dev/null ||
@@ -69,15 +75,14 @@ skip() {
 # The tests of the full tier are skipped if their tool is missing.
 install_tools_of_full_tier() {
   install_go
-  PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/kubernetes/bin:$PWD/target/etcd/bin
+  PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/kubernetes/bin
   command -v weed >/dev/null ||
     micromamba create --yes --quiet --prefix "$PWD/target/seaweedfs" --channel conda-forge seaweedfs ||
     skip "tests with an S3 server" "weed (SeaweedFS)"
   command -v "${KUBE_APISERVER:-kube-apiserver}" >/dev/null ||
     micromamba create --yes --quiet --prefix "$PWD/target/kubernetes" --channel conda-forge kubernetes-server=1.34.3 ||
     skip "tests with the API server of Kubernetes" kube-apiserver
-  { command -v etcd && command -v etcdctl && command -v etcdutl; } >/dev/null || build_etcd 2>target/etcd.log ||
-    skip "tests with etcd and etcdctl" "etcd (see target/etcd.log)"
+  install_etcd || skip "tests with etcd and etcdctl" etcd
   install_package nft nftables || skip "tests of network faults" nftables
   install_package nginx nginx || skip "tests behind nginx" nginx
   install_package haproxy haproxy || skip "tests behind HAProxy" haproxy

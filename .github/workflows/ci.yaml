@@ -30,6 +30,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          fetch-depth: 0 # after a failed seed, the comparison may build a release
       - uses: ./.github/actions/prepare
       - run: .ci/run
 
@@ -40,7 +41,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
-      all: ${{ steps.parts.outputs.all }}
+      jvm: ${{ steps.parts.outputs.jvm }}
       native: ${{ steps.parts.outputs.native }}
     steps:
       - uses: actions/checkout@v7
@@ -48,7 +49,7 @@ jobs:
           persist-credentials: false
       - id: parts
         run: |
-          .ci/run --parts | jq -Rnr '"all=\([inputs])"' >>"$GITHUB_OUTPUT"
+          .ci/run --parts jvm | jq -Rnr '"jvm=\([inputs])"' >>"$GITHUB_OUTPUT"
           .ci/run --parts native | jq -Rnr '"native=\([inputs])"' >>"$GITHUB_OUTPUT"
 
   full:
@@ -56,7 +57,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: ${{ fromJSON(needs.plan.outputs.all) }}
+        part: ${{ fromJSON(needs.plan.outputs.jvm) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
