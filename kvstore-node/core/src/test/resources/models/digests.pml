@@ -2,14 +2,21 @@
  * Which members serve after a fork, as in Comparison and Standing.
  * Bounds: MEMBERS, SLOTS (at most 3), two histories that fork at any slot.
  *
- * Whatever caused the fork, each member may follow either history. Members 0 and 1 judge. The others only send digests, and
- * member 2 may be rolled back any number of times without a mark that shows it.
+ * Members 0 and 1 judge, and the others only send digests. The fork has one of two causes:
+ * - Rollbacks. Each member may follow either history, and member 2 may be rolled back any number of times without a mark
+ *   that shows it.
+ * - Damage. Only member 1 computes the wrong history. A member that lags may install a snapshot of either judge.
  */
 #include "common.h"
 
 mtype = { not_compared_later, newest_digest_waits, difference_not_offered, needs_majority_against, any_agreement_confirms,
-          any_agreement_ends_it, agreement_outlives_peer, digest_outlives_peer, difference_not_saved, majority_ignored };
-hidden byte conflict_is_not_served, difference_is_known, majority_serves, no_false_alarm;
+          any_agreement_ends_it, agreement_outlives_peer, digest_outlives_peer, difference_not_saved, majority_ignored,
+          disputed_sends_snapshot, unconfirmed_is_outvoted };
+hidden byte conflict_is_not_served, difference_is_known, majority_serves, no_false_alarm, copy_is_no_witness,
+            healthy_majority_keeps_clients, healthy_majority_serves;
+
+/* "unnoticed": the wrong state was copied before its member knew of a difference, which no rule can prevent. */
+bool damage, unnoticed;
 
 byte fork, applied[MEMBERS];
 bool branch[MEMBERS];
@@ -22,7 +29,7 @@ typedef View { Peer about[MEMBERS] }
 View views[2];
 #define PEER(judge, member) views[judge].about[member]
 
-hidden byte j, m, slot, theirs, disputed, side, against, serves[2];
+hidden byte j, m, slot, theirs, disputed, side, against, serves[2], knows[2], outvoted[2];
 
 inline compare(judge, peer, at, hash) {
   if
@@ -76,10 +83,17 @@ inline decide() {
     }
     serves[j] = !disputed || 2 * side > MEMBERS && !PLANTED(majority_ignored) ||
       PLANTED(needs_majority_against) && 2 * against < MEMBERS;
+    knows[j] = disputed > 0;
+    /* A judge that neither serves nor is outvoted holds its answers. */
+    outvoted[j] = !serves[j] && (2 * against > MEMBERS || PLANTED(unconfirmed_is_outvoted));
     check(no_false_alarm, !PEER(j, 1 - j).differsAt || CONFLICT(0, 1));
     check(difference_is_known, PEER(j, 1 - j).differsAt || !PEER(j, 1 - j).toldAt || PEER(j, 1 - j).toldAt > applied[j])
   }
-  skip
+  /* A copy violates several properties; its defect is exempt from the others, so that Spin names the worst one. */
+  when (damage && !unnoticed)
+    check(copy_is_no_witness, !(knows[1] && serves[1]));
+    check(healthy_majority_keeps_clients, !outvoted[0] || PLANTED(disputed_sends_snapshot))
+  fi
 }
 
 proctype judging(byte self; byte other) {
@@ -110,7 +124,12 @@ end:
        decide();
        side = 0;
        for (m : 0 .. MEMBERS - 1) { side = side + (applied[m] == applied[self] && !CONFLICT(m, self)) }
-       check(majority_serves, serves[self] || 2 * side <= MEMBERS)
+       check(majority_serves, serves[self] || 2 * side <= MEMBERS);
+       side = 0;
+       for (m : 0 .. MEMBERS - 1) { side = side + (m != 1 && applied[m] == applied[0]) }
+       when (damage && !unnoticed && self == 0 && !PLANTED(disputed_sends_snapshot))
+         check(healthy_majority_serves, serves[0] || 2 * side <= MEMBERS)
+       fi
      }
   :: d_step { /* it restarts */
        for (m : 0 .. MEMBERS - 1) {
@@ -123,14 +142,27 @@ end:
   od
 }
 
+/* The handshake of a transfer separates two members whose histories are in conflict. */
+#define CAN_FETCH(member, judge) (damage && applied[member] < applied[judge] && !CONFLICT(member, judge))
+
+inline install(member, judge) {
+  decide();
+  when (serves[judge] || PLANTED(disputed_sends_snapshot))
+    applied[member] = applied[judge]; branch[member] = HASH(judge, applied[judge]);
+    unnoticed = unnoticed || branch[member] && !knows[judge]
+  fi
+}
+
 proctype witness(byte self) {
 end:
   do
   :: d_step { applied[self] < SLOTS; applied[self]++ }
   :: d_step { offer(self, 0); decide() }
   :: d_step { offer(self, 1); decide() }
+  :: d_step { CAN_FETCH(self, 0); install(self, 0) }
+  :: d_step { CAN_FETCH(self, 1); install(self, 1) }
   :: d_step { /* it is rolled back, which ends its connections */
-       self == 2 || !applied[self];
+       !damage && (self == 2 || !applied[self]);
        applied[self] = MIN(applied[self], fork - 1); branch[self] = !branch[self];
        discount(PEER(0, self)); discount(PEER(1, self))
      }
@@ -141,7 +173,7 @@ init {
   byte member;
   atomic {
     select (fork : 1 .. SLOTS);
-    if :: branch[1] = true :: skip fi;
+    if :: branch[1] = true :: branch[1] = true; damage = true :: skip fi;
     run judging(0, 1); run judging(1, 0);
     for (member : 2 .. MEMBERS - 1) { run witness(member) }
   }

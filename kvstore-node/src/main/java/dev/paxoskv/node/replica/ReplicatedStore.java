@@ -63,6 +63,14 @@ public interface ReplicatedStore {
         return null;
     }
 
+    /**
+     * Null unless this node holds its answers, because it waits for a majority to confirm its data. The future completes
+     * within seconds; ask again then, and then for the {@link #exclusion}. Very cheap.
+     */
+    default @Nullable CompletableFuture<?> hold() {
+        return null;
+    }
+
     /** Ends this node's alarm of the data quota, and returns whether there was one. */
     default boolean disarm() {
         return false;

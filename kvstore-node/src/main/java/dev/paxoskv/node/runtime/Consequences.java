@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the whole node obey its {@link Verdict}. Thread-safe. */
 final class Consequences implements Consumer<Verdict>, AutoCloseable {
@@ -24,6 +26,9 @@ final class Consequences implements Consumer<Verdict>, AutoCloseable {
 
     /** Meanwhile, open requests get their answers, peers learn the cause, and members that lag are corrected by others. */
     private static final Duration BEFORE_EXIT = Duration.ofSeconds(3);
+
+    /** How long a node holds its answers for a confirmation: enough for a new connection to a member, and a probe on it. */
+    private static final Duration LONGEST_HOLD = Duration.ofSeconds(3);
 
     private final StartupGate gate;
     private final Watches watches;
@@ -33,6 +38,14 @@ final class Consequences implements Consumer<Verdict>, AutoCloseable {
     private final ScheduledExecutorService thread;
     private Verdict obeyed = Verdict.IN;
     private final List<Future<?>> planned = new ArrayList<>();
+
+    /** Whether the node may have clients that are worth a hold. Guarded by this, like the next two fields. */
+    private boolean serving;
+
+    /** The verdict that takes effect unless another one comes in time; null outside a hold. */
+    private @Nullable Verdict postponed;
+
+    private CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
 
     /**
      * Creates the consequences for a node that is in.
@@ -58,8 +71,40 @@ final class Consequences implements Consumer<Verdict>, AutoCloseable {
     /** New requests obey at once. The rest follows on another thread, because the caller holds locks. */
     @Override
     public synchronized void accept(Verdict verdict) {
+        if (serving && verdict.awaitsConfirmation() && !thread.isShutdown()) {
+            postpone(verdict);
+        } else {
+            enforce(verdict);
+        }
+    }
+
+    /** A healthy member often hears a damaged one a moment before it hears those that agree with it. */
+    private void postpone(Verdict verdict) {
+        if (postponed == null) {
+            CompletableFuture<Void> begun = new CompletableFuture<>();
+            hold = begun;
+            gate.holdUntil(begun);
+            watches.holdUntil(begun);
+            var _ = thread.schedule(() -> giveUp(begun), LONGEST_HOLD.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        postponed = verdict;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // this very hold
+    private synchronized void giveUp(CompletableFuture<Void> expired) {
+        if (postponed != null && hold == expired) {
+            enforce(postponed);
+        }
+    }
+
+    private void enforce(Verdict verdict) {
+        serving = !verdict.isOut();
+        postponed = null;
         gate.obey(verdict);
         thread.execute(() -> PeriodicTasks.runGuarded("verdict", () -> draw(verdict)));
+        // afterwards, so that the streams of a node that is out end before they get the held events
+        CompletableFuture<Void> ended = hold;
+        thread.execute(() -> ended.complete(null));
     }
 
     private void draw(Verdict verdict) {
@@ -117,5 +162,14 @@ final class Consequences implements Consumer<Verdict>, AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+        CompletableFuture<Void> last;
+        synchronized (this) {
+            last = hold;
+            giveUp(last);
+        }
+        if (!last.isDone()) {
+            watches.endAll();
+            last.complete(null);
+        }
     }
 }

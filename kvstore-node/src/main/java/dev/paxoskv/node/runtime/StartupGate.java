@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     private volatile @Nullable Replica replica;
     private volatile @Nullable NodeAdmin admin;
     private volatile Verdict verdict = Verdict.IN;
+    private volatile CompletableFuture<?> hold = CompletableFuture.completedFuture(null);
     private volatile Supplier<NodeStatus> before = () -> notServing(State.STARTING, MemberId.NONE, "", STARTING);
 
     /** The status of a node without a replica. */
@@ -94,6 +96,26 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
         return verdict.exclusion();
     }
 
+    /** Lets requests wait for the next verdict, which must be {@linkplain #obey obeyed} before the future completes. */
+    void holdUntil(CompletableFuture<?> decided) {
+        hold = decided;
+    }
+
+    @Override
+    public @Nullable CompletableFuture<?> hold() {
+        CompletableFuture<?> current = hold;
+        return current.isDone() ? null : current;
+    }
+
+    private <T> CompletableFuture<T> whenAdmitted(Function<Replica, CompletableFuture<T>> request) {
+        CompletableFuture<?> held = hold();
+        if (held != null) {
+            return held.thenCompose(_ -> whenAdmitted(request));
+        }
+        Replica running = admitted();
+        return running == null ? rejected() : request.apply(running);
+    }
+
     /** Returns the replica, unless there is none or it must stay out. */
     private @Nullable Replica admitted() {
         return verdict.isOut() ? null : replica;
@@ -106,13 +128,15 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
 
     @Override
     public CompletableFuture<Reply> write(Operation operation) {
-        Replica running = admitted();
-        return running == null ? rejected() : running.write(operation);
+        return whenAdmitted(running -> running.write(operation));
     }
 
     @Override
     public CompletableFuture<ReadView> read(Consistency consistency, Principal reader) {
-        Replica running = consistency == Consistency.STALE ? replica : admitted();
+        if (consistency != Consistency.STALE) {
+            return whenAdmitted(running -> running.read(consistency, reader));
+        }
+        Replica running = replica;
         return running == null ? rejected() : running.read(consistency, reader);
     }
 
@@ -168,26 +192,22 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
 
     @Override
     public CompletableFuture<ClusterView> confirmed() {
-        Replica running = admitted();
-        return running == null ? rejected() : running.confirmed();
+        return whenAdmitted(Replica::confirmed);
     }
 
     @Override
     public CompletableFuture<ChangeOutcome> change(long expectedEpoch, Change change) {
-        Replica running = admitted();
-        return running == null ? rejected() : running.change(expectedEpoch, change);
+        return whenAdmitted(running -> running.change(expectedEpoch, change));
     }
 
     @Override
     public CompletableFuture<ChangeOutcome> transfer(MemberId target) {
-        Replica running = admitted();
-        return running == null ? rejected() : running.transfer(target);
+        return whenAdmitted(running -> running.transfer(target));
     }
 
     @Override
     public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
-        Replica running = admitted();
-        return running == null ? rejected() : running.snapshot(newest);
+        return whenAdmitted(running -> running.snapshot(newest));
     }
 
     @Override

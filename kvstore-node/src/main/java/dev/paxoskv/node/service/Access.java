@@ -254,14 +254,20 @@ final class Access {
     /** A state that rejects what the client may not read. The verdict counts after the wait, which may have changed it. */
     CompletableFuture<ReadView> state(RequestContext request, Consistency consistency) {
         Principal client = request.principal();
-        return request.await(node.read(consistency, client)).thenApply(view -> {
-            Exclusion exclusion = node.exclusion();
-            if (exclusion != null) {
-                throw Failures.excluded(exclusion.text());
-            }
-            requireCheckedLogin(request, view.auth());
-            return view;
-        });
+        return request.await(node.read(consistency, client)).thenCompose(view -> underVerdict(request, view));
+    }
+
+    private CompletableFuture<ReadView> underVerdict(RequestContext request, ReadView view) {
+        CompletableFuture<?> hold = node.hold();
+        if (hold != null) {
+            return hold.thenCompose(_ -> underVerdict(request, view));
+        }
+        Exclusion exclusion = node.exclusion();
+        if (exclusion != null) {
+            throw Failures.excluded(exclusion.text());
+        }
+        requireCheckedLogin(request, view.auth());
+        return CompletableFuture.completedFuture(view);
     }
 
     /** Prepares an answer in {@link Parts}, each of which takes a turn. */

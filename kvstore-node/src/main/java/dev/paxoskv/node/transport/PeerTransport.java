@@ -111,7 +111,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         inbound = new InboundStreams(self, known.book(), options, listener, handler, wiring, System::nanoTime);
         home = wiring;
         endpoint.serveStreams(inbound);
-        SnapshotStreams sending = new SnapshotStreams(inbound, snapshots);
+        SnapshotStreams sending = new SnapshotStreams(inbound, snapshots, identities.standing());
         outboundSnapshots = sending;
         endpoint.serveSnapshots(sending);
         connect();

@@ -30,6 +30,7 @@ final class SnapshotStreams {
 
     private final InboundStreams inbound;
     private final SnapshotServer server;
+    private final SharedStanding standing;
     private final AtomicInteger open = new AtomicInteger();
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             THREADS,
@@ -40,7 +41,8 @@ final class SnapshotStreams {
             task -> Thread.ofPlatform().daemon().name("snapshot-send").unstarted(task),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    SnapshotStreams(InboundStreams inbound, SnapshotServer server) {
+    SnapshotStreams(InboundStreams inbound, SnapshotServer server, SharedStanding standing) {
+        this.standing = standing;
         this.inbound = inbound;
         this.server = server;
         threads.allowCoreThreadTimeOut(true);
@@ -54,6 +56,8 @@ final class SnapshotStreams {
             Function<Caller, CompletableFuture<Void>> prepare) {
         if (inbound.admit(request.getHello(), caller) instanceof Admission.Denied denied) {
             reject(replies, Status.PERMISSION_DENIED, denied.text());
+        } else if (standing.verdict().isDisputed()) {
+            rejectAsDisputed(replies);
         } else if (open.incrementAndGet() > MAX_STREAMS) {
             open.decrementAndGet();
             reject(replies, Status.RESOURCE_EXHAUSTED, "too many snapshot transfers; retry later");
@@ -89,6 +93,14 @@ final class SnapshotStreams {
 
     private static void reject(ServerCallStreamObserver<SnapshotFrame> replies, Status status, String text) {
         replies.onError(status.withDescription(text).asRuntimeException());
+    }
+
+    /** After this status, a receiver of any version pauses, and resumes the transfer if the dispute has ended. */
+    private static void rejectAsDisputed(ServerCallStreamObserver<SnapshotFrame> replies) {
+        reject(
+                replies,
+                Status.UNAVAILABLE,
+                "its data differs from that of another member, and no majority has confirmed it");
     }
 
     /** Ends the threads after their current frame. */
@@ -139,6 +151,11 @@ final class SnapshotStreams {
         private synchronized void sendWhileReady() {
             try {
                 while (source != null && !ended && !canceled && replies.isReady()) {
+                    if (standing.verdict().isDisputed()) {
+                        end();
+                        rejectAsDisputed(replies);
+                        return;
+                    }
                     Frame frame = source.read(position);
                     replies.onNext(SnapshotFrame.newBuilder()
                             .setFrame(UnsafeByteOperations.unsafeWrap(frame.bytes()))

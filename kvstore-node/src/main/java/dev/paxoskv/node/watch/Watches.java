@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -41,6 +42,7 @@ public final class Watches implements AutoCloseable {
     private final Backlog backlog;
     private final OpenWatchers watchers = new OpenWatchers();
     private volatile ProgressRule progress = ProgressRule.WITHOUT_COMPACTION;
+    private volatile CompletableFuture<?> hold = CompletableFuture.completedFuture(null);
     private volatile boolean closed;
 
     /**
@@ -60,8 +62,22 @@ public final class Watches implements AutoCloseable {
     private Watches(Supplier<ReadView> newest, LongSupplier backlogBytes) {
         this.newest = newest;
         backlog = new Backlog(clients, backlogBytes);
-        feed = new Feed(newest, this::fellBehind, this::sendInParts, this::failed);
-        catchUp = new CatchUp(newest, this::fellBehind, this::sendInParts, this::joinFeed, this::failed);
+        feed = new Feed(this::deliverable, this::fellBehind, this::sendInParts, this::failed);
+        catchUp = new CatchUp(this::deliverable, this::fellBehind, this::sendInParts, this::joinFeed, this::failed);
+    }
+
+    /** Passes on no further changes until the future completes, which it must do soon and normally. The streams stay open. */
+    public void holdUntil(CompletableFuture<?> released) {
+        hold = released;
+    }
+
+    /** Blocks the two threads during a hold. The view comes first, because a hold begins before its cause is published. */
+    private ReadView deliverable() {
+        ReadView view = newest.get();
+        while (!hold.isDone()) {
+            hold.join();
+        }
+        return view;
     }
 
     /** Sets when quiet watchers are notified. Call it before the client ports are created. */

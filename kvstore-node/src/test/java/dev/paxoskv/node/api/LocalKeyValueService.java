@@ -10,6 +10,7 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
+import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore;
@@ -59,6 +60,8 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     private static final long ROUND = 3;
 
     private volatile Runnable beforeReads = () -> {};
+    private volatile @Nullable CompletableFuture<?> hold;
+    private volatile @Nullable Exclusion exclusion;
     private long nanoTime;
     private VersionStore versions = newVersions();
     private volatile StateMachine machine = new StateMachine(versions, Limits.DEFAULT);
@@ -208,6 +211,24 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     public synchronized CompletableFuture<ReadView> holdNextRead() {
         heldRead = new CompletableFuture<>();
         return heldRead;
+    }
+
+    /** Holds the answers until there is a decision, which may exclude the node. */
+    public void holdUntil(CompletableFuture<Optional<Exclusion>> decision) {
+        hold = decision.thenAccept(decided -> {
+            exclusion = decided.orElse(null);
+            hold = null;
+        });
+    }
+
+    @Override
+    public @Nullable CompletableFuture<?> hold() {
+        return hold;
+    }
+
+    @Override
+    public @Nullable Exclusion exclusion() {
+        return exclusion;
     }
 
     private record HeldAnswer(CompletableFuture<Reply> future, Reply reply) {}

@@ -7,13 +7,19 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
 import dev.paxoskv.node.paxos.standing.Verdict;
+import dev.paxoskv.node.paxos.standing.Verdict.Trust;
 import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.watch.Item;
 import dev.paxoskv.node.watch.WatchOutbox;
 import dev.paxoskv.node.watch.Watches;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +85,91 @@ class ConsequencesTest {
         assertThat(differences).isEqualTo(other);
         assertThat(gate.status().corruptMembers()).isEqualTo(other);
         assertThat(gate.status().isCorrupt()).isFalse();
+    }
+
+    @Test
+    void aNodeThatIsConfirmedInTimeKeepsItsClients() {
+        WatchOutbox<Void> stream = watches.open(() -> {});
+        CompletableFuture<?> request = heldRequest();
+        pass(2);
+        assertThat(request).isNotDone();
+        assertThat(gate.status().verdict()).isEqualTo(Verdict.IN);
+
+        consequences.accept(new Verdict(null, List.of(new MemberId(2))));
+        pass(60);
+        assertThat(request.exceptionNow()).as("it has passed the verdict").hasMessageContaining(StartupGate.STARTING);
+        assertThat(stream.take()).isNull();
+        assertThat(dismissals).isZero();
+        assertThat(gate.exclusion()).isNull();
+    }
+
+    @Test
+    void aNodeThatIsNotConfirmedGoesOutAtTheFirstDeadline() {
+        WatchOutbox<Void> stream = watches.open(() -> {});
+        CompletableFuture<?> request = heldRequest();
+        pass(2);
+        consequences.accept(diverged(Trust.UNCONFIRMED, "newer"));
+        pass(1);
+        pass(0);
+        assertThat(request.exceptionNow()).hasMessageContaining("newer; nothing was done");
+        assertThat(stream.take()).isInstanceOf(Item.End.class);
+
+        consequences.accept(diverged(Trust.UNCONFIRMED, "newest"));
+        assertThat(gate.confirmed().exceptionNow()).hasMessageContaining("newest");
+    }
+
+    @Test
+    void eachHoldHasItsOwnDeadline() {
+        var _ = heldRequest();
+        pass(2);
+        CompletableFuture<?> request = heldRequest();
+        pass(2);
+        pass(0);
+        assertThat(request).isNotDone();
+    }
+
+    @Test
+    void anOutvotedNodeGoesOutAtOnce() {
+        CompletableFuture<?> request = heldRequest();
+        consequences.accept(diverged(Trust.OUTVOTED, "outvoted"));
+        pass(0);
+        assertThat(request.exceptionNow()).hasMessageContaining("outvoted");
+        assertThat(dismissals).isPositive();
+    }
+
+    @Test
+    void aNodeThatStartsUnconfirmedTakesNoClients() {
+        consequences.accept(diverged(Trust.UNCONFIRMED, "why"));
+        assertThat(gate.confirmed().exceptionNow()).hasMessageContaining("why");
+    }
+
+    @Test
+    void aStopRejectsHeldRequests() {
+        Consequences stopping = new Consequences(
+                gate,
+                watches,
+                () -> {},
+                _ -> {},
+                _ -> {},
+                new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy()));
+        stopping.accept(Verdict.IN);
+        stopping.accept(diverged(Trust.UNCONFIRMED, "why"));
+        CompletableFuture<?> request = gate.confirmed();
+        stopping.close();
+        assertThat(request)
+                .failsWithin(Duration.ofMinutes(1))
+                .withThrowableThat()
+                .withMessageContaining("why");
+    }
+
+    private CompletableFuture<?> heldRequest() {
+        consequences.accept(Verdict.IN);
+        consequences.accept(diverged(Trust.UNCONFIRMED, "why"));
+        return gate.write(Operation.Put.of(new byte[1], new byte[0]));
+    }
+
+    private static Verdict diverged(Trust trust, String text) {
+        return new Verdict(new Exclusion(Cause.DIVERGED, text, false), List.of(new MemberId(2)), false, trust);
     }
 
     private static Verdict out(Cause cause, boolean isFinal) {

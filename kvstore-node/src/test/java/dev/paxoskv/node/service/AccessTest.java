@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
@@ -13,6 +14,7 @@ import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import jakarta.ws.rs.PUT;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,21 @@ class AccessTest {
                         .propose(from(Principal.ofCertificate("root")), quota)
                         .join())
                 .isInstanceOf(Reply.QuotaReply.class);
+    }
+
+    @Test
+    void aHeldReadIsAnsweredOnlyIfTheNodeStaysIn() {
+        assertThat(readDecidedAs(Optional.empty())).isCompleted();
+        assertCanBeRepeated(readDecidedAs(Optional.of(new Exclusion(Exclusion.Cause.DIVERGED, "why", false))));
+    }
+
+    private CompletableFuture<?> readDecidedAs(Optional<Exclusion> outcome) {
+        CompletableFuture<Optional<Exclusion>> decision = new CompletableFuture<>();
+        node.holdUntil(decision);
+        CompletableFuture<?> read = access(false).state(from(Principal.ANONYMOUS), Consistency.STALE);
+        assertThat(read).isNotDone();
+        decision.complete(outcome);
+        return read;
     }
 
     private void enableAuthentication() {

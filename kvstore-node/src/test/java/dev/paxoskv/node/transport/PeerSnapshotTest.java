@@ -9,8 +9,10 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.Digest;
 import dev.paxoskv.node.replica.peers.SnapshotPull;
 import dev.paxoskv.node.replica.peers.SnapshotPullException;
+import dev.paxoskv.node.replica.peers.SnapshotServer;
 import dev.paxoskv.node.replica.peers.SnapshotServer.SnapshotUnavailableException;
 import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.Frame;
@@ -128,6 +130,42 @@ class PeerSnapshotTest {
             assertThat(reader.isComplete()).isTrue();
             assertThat(requested).containsExactly(frames.header().capture());
         }
+    }
+
+    @Test
+    void aDisputedMemberSendsNoFrameUntilTheDisputeEnds() throws Exception {
+        try (TestNode sender = new TestNode(1, OPTIONS);
+                TestNode receiver = new TestNode(2, OPTIONS)) {
+            CountingSource source = connected(sender, receiver);
+            SnapshotReader reader = new SnapshotReader(SnapshotSink.NONE);
+            MemberId third = new MemberId(3);
+            sender.standing.report(now -> now.comparison().applied(new Digest(1, 10), false));
+            try (SnapshotPull begun = pull(sender, receiver, 0, FramePosition.START)) {
+                take(begun, reader, 1);
+                sender.standing.report(now -> now.comparison().heard(third, List.of(new Digest(1, 11))));
+                assertRejectedAsDisputed(begun, reader);
+            }
+            source.closed.await();
+            SnapshotServer server = sender.snapshots;
+            sender.snapshots = (_, _) -> CompletableFuture.failedFuture(new AssertionError("a needless capture"));
+            try (SnapshotPull later = pull(sender, receiver, 0, FramePosition.START)) {
+                assertRejectedAsDisputed(later, reader);
+            }
+
+            sender.snapshots = server;
+            sender.standing.report(now -> now.comparison().heard(third, List.of(new Digest(1, 10))));
+            try (SnapshotPull resumed = pull(sender, receiver, reader.header().capture(), reader.position())) {
+                take(resumed, reader, Integer.MAX_VALUE);
+            }
+            assertThat(reader.entries()).isEqualTo(KEYS);
+        }
+    }
+
+    private static void assertRejectedAsDisputed(SnapshotPull pull, SnapshotReader reader) {
+        assertThatExceptionOfType(SnapshotPullException.class)
+                .isThrownBy(() -> take(pull, reader, Integer.MAX_VALUE))
+                .withMessageContaining("no majority has confirmed")
+                .matches(SnapshotPullException::isResumable);
     }
 
     @Test

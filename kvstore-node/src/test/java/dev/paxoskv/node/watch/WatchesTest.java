@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -46,6 +48,26 @@ class WatchesTest {
         store.put("b", "2");
         store.delete("a");
         assertThat(client.next(1)).containsExactly("6 a deleted");
+    }
+
+    @Test
+    void aHoldDelaysEventsAndLosesNone() {
+        TestClient client = store.client();
+        client.watch(WatchRequest.ofKey(bytes("a"), 2));
+        CompletableFuture<Void> hold = new CompletableFuture<>();
+        store.watches().holdUntil(hold);
+        client.stopReading();
+        store.put("a", "1");
+        Await.until(
+                "the feed has seen the change",
+                Duration.ofMinutes(2),
+                () -> hold.getNumberOfDependents() > 0 || client.hasUnreadEvents());
+        assertThat(client.hasUnreadEvents()).isFalse();
+        assertThat(store.watches().revision()).as("other threads do not wait").isEqualTo(2);
+
+        hold.complete(null);
+        client.read();
+        assertThat(client.next(1)).containsExactly("2 a=1");
     }
 
     @Test

@@ -81,6 +81,8 @@ class ModelsTest {
         digests,  agreement_outlives_peer, conflict_is_not_served
         digests,  digest_outlives_peer,    conflict_is_not_served
         digests,  majority_ignored,        majority_serves
+        digests,  disputed_sends_snapshot, copy_is_no_witness
+        digests,  unconfirmed_is_outvoted, healthy_majority_keeps_clients
         anchors,  turn_not_offered,        fork_is_found
         anchors,  newest_rung_only,        fork_is_found
         anchors,  not_rounded_up,          fork_is_found

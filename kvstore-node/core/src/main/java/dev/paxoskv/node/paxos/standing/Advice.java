@@ -37,9 +37,15 @@ public final class Advice {
                 + ". Keep the data directories, because each may have the only copy of a write";
     }
 
-    static String diverged(MemberId member, Collection<MemberId> others, long slot) {
+    static String unconfirmed(MemberId member, Collection<MemberId> others, long slot) {
         return difference(member, others) + ". No majority has confirmed this node's data at log index " + slot
-                + ". Start all members. If this node stays out, " + replace(member);
+                + ". It may be right, so start all members. Only if others then serve and this node"
+                + " stays out, " + replace(member);
+    }
+
+    static String outvoted(MemberId member, Collection<MemberId> others, long slot) {
+        return difference(member, others) + ". A majority contradicts this node's data at log index " + slot
+                + ". If this node stays out, " + replace(member);
     }
 
     static String founded(String address, ClusterId cluster, Member lost) {

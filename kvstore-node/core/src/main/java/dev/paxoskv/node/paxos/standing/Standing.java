@@ -12,6 +12,7 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
+import dev.paxoskv.node.paxos.standing.Verdict.Trust;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -220,14 +221,15 @@ public final class Standing {
     /** Returns the verdict on this member. Cheap if nothing speaks against it. */
     public Verdict verdict() {
         List<MemberId> differing = comparison.differing();
-        Exclusion exclusion = exclusion(differing);
+        Trust history = trustInHistory(differing);
+        Exclusion exclusion = exclusion(differing, history);
         return exclusion == null && differing.isEmpty() && !copying
                 ? Verdict.IN
-                : new Verdict(exclusion, differing, copying);
+                : new Verdict(exclusion, differing, copying, history);
     }
 
     /** Of several causes, the first one has the right advice. For example, a copy must not advise to replace its original. */
-    private @Nullable Exclusion exclusion(List<MemberId> differing) {
+    private @Nullable Exclusion exclusion(List<MemberId> differing, Trust history) {
         if (retired || leaving) {
             return new Exclusion(Cause.REMOVED, Advice.removed(self), retired);
         }
@@ -242,12 +244,25 @@ public final class Standing {
         if (journal.isRolledBack()) {
             return new Exclusion(Cause.ROLLED_BACK, Advice.rolledBack(self), true);
         }
-        return differing.isEmpty()
-                        || isMajorityWith(comparison.confirming().stream()
-                                .filter(accepting::contains)
-                                .toList())
-                ? null
-                : new Exclusion(Cause.DIVERGED, Advice.diverged(self, differing, comparison.disputedSlot()), false);
+        return switch (history) {
+            case TRUSTED -> null;
+            case UNCONFIRMED -> diverged(Advice.unconfirmed(self, differing, comparison.disputedSlot()));
+            case OUTVOTED -> diverged(Advice.outvoted(self, differing, comparison.disputedSlot()));
+        };
+    }
+
+    private static Exclusion diverged(String advice) {
+        return new Exclusion(Cause.DIVERGED, advice, false);
+    }
+
+    private Trust trustInHistory(List<MemberId> differing) {
+        if (differing.isEmpty()
+                || isMajorityWith(comparison.confirming().stream()
+                        .filter(accepting::contains)
+                        .toList())) {
+            return Trust.TRUSTED;
+        }
+        return isMajority(differing) ? Trust.OUTVOTED : Trust.UNCONFIRMED;
     }
 
     private boolean isOnlyVoter() {
@@ -257,6 +272,10 @@ public final class Standing {
     private boolean isMajorityWith(Collection<MemberId> members) {
         List<MemberId> side = new ArrayList<>(members);
         side.add(self);
+        return isMajority(side);
+    }
+
+    private boolean isMajority(Collection<MemberId> side) {
         return !configurations.isEmpty() && configurations.getLast().isMajority(side);
     }
 }

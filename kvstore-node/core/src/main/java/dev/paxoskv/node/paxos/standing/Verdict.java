@@ -10,13 +10,38 @@ import org.jspecify.annotations.Nullable;
  * @param exclusion why it may not; null if it may
  * @param differing the members whose data differs from its own. It exchanges no messages with them
  * @param standsBy whether load balancers must keep away, because an etcd may have newer data. It answers clients that ask it
+ * @param trust what the comparisons with other members say about its data
  */
-public record Verdict(@Nullable Exclusion exclusion, List<MemberId> differing, boolean standsBy) {
+public record Verdict(@Nullable Exclusion exclusion, List<MemberId> differing, boolean standsBy, Trust trust) {
     /** Nothing speaks against the node. */
     public static final Verdict IN = new Verdict(null, List.of());
 
+    /** What is known about the data of a member, from the best to the worst. */
+    public enum Trust {
+        /** No member contradicts it, or a majority has the same. */
+        TRUSTED,
+        /** A member contradicts it, and no majority has taken a side. */
+        UNCONFIRMED,
+        /** A majority contradicts it. */
+        OUTVOTED
+    }
+
     public Verdict(@Nullable Exclusion exclusion, List<MemberId> differing) {
         this(exclusion, differing, false);
+    }
+
+    public Verdict(@Nullable Exclusion exclusion, List<MemberId> differing, boolean standsBy) {
+        this(exclusion, differing, standsBy, Trust.TRUSTED);
+    }
+
+    /** Whether no member may copy the state of this one, because the copy would then count as a second opinion. */
+    public boolean isDisputed() {
+        return trust != Trust.TRUSTED;
+    }
+
+    /** Whether the node is out only because it has not yet heard enough members. */
+    public boolean awaitsConfirmation() {
+        return trust == Trust.UNCONFIRMED && isOutFor(Exclusion.Cause.DIVERGED);
     }
 
     public boolean isOut() {

@@ -119,6 +119,33 @@ class ComparisonTest {
     }
 
     @Test
+    void oneMemberAgainstAnotherIsUnconfirmedUntilAThirdTakesASide() {
+        a.apply(1, 5);
+        b.apply(2, 5);
+        a.meet(b);
+        for (TestMember each : List.of(a, b)) {
+            assertThat(each.standing.verdict()).matches(Verdict::isDisputed).matches(Verdict::awaitsConfirmation);
+            assertThat(each.standing.verdict().toString()).contains("It may be right");
+        }
+
+        c.apply(2, 5);
+        c.meet(b);
+        c.meet(a);
+        assertThat(b.standing.verdict().isDisputed()).isFalse();
+        assertThat(a.standing.verdict().isDisputed()).isTrue();
+        assertThat(a.standing.verdict().awaitsConfirmation()).isFalse();
+        assertThat(a.standing.verdict().toString()).contains("A majority contradicts");
+    }
+
+    @Test
+    void anotherCauseNeitherHidesADisputeNorWaitsForItsEnd() {
+        fork();
+        a.standing.retire();
+        assertThat(a.standing.verdict().isDisputed()).isTrue();
+        assertThat(a.standing.verdict().awaitsConfirmation()).isFalse();
+    }
+
+    @Test
     void aDifferenceSurvivesRestartsAndEndsWithTheRemoval() {
         fork();
         a.restart();
