@@ -49,7 +49,7 @@ var errFound = errors.New("the subject has failed")
 func main() {
 	var o options
 	flag.StringVar(&o.subject, "subject", os.Getenv("NATIVE_PAXOSKV"), "the `server` to test (default: NATIVE_PAXOSKV, or this working copy, which is built if necessary)")
-	flag.StringVar(&o.controls, "controls", "etcd,0.2.0,0.3.0", "the `servers` to ask after a failure; if empty, each failure counts")
+	flag.StringVar(&o.controls, "controls", "etcd,"+strings.ReplaceAll(names(releases), " ", ""), "the `servers` to ask after a failure; if empty, each failure counts")
 	flag.StringVar(&o.seeds, "seeds", "", "a `list` such as 7,20-30, or quick (default: 1-100, unless scenarios are given)")
 	flag.StringVar(&o.memory, "memory", "any", "the memory of all seeds: default (the operator's), little (256 MiB), or any")
 	flag.DurationVar(&o.patience, "patience", 5*time.Second, "the neighbor's timeout, and the TTL of locks")

@@ -48,12 +48,13 @@ var companions = []shape{
 }
 
 // quickSeeds run before each merge. They share one server.
-const quickSeeds = "77,87,89,91,171,173,187,260"
+const quickSeeds = "2,4,175,247,426,428,431,612"
 
 var alternatives = regexp.MustCompile(`\w+(\|\w+)+`)
 
-// generate returns the text of a seed's scenario. Shapes and links take turns, and their numbers have no common
-// divisor, so consecutive seeds try every pair. All else is random. memory is "default", "little" or "any".
+// generate returns the text of a seed's scenario. Shapes, links, ports and the proxy take turns. Their periods have no
+// common divisor, so consecutive seeds try every combination. All else is random.
+// memory is "default", "little" or "any".
 func generate(seed int, memory string) string {
 	random := rand.New(rand.NewPCG(uint64(seed), 0))
 	oneIn := func(n int) bool { return random.IntN(n) == 0 }
@@ -68,8 +69,8 @@ func generate(seed int, memory string) string {
 	}
 	add(little, "memory=little")
 	add(oneIn(4), "tls=on")
-	add(oneIn(3), "port=http")
-	add(oneIn(7) && !first.direct, "proxy=on")
+	add(seed%3 == 1, "port=http")
+	add(seed%7 == 0 && !first.direct, "proxy=on")
 	add(oneIn(4), "neighbor=10k|300k")
 	add(true, first.over(linkKinds[seed%len(linkKinds)], little))
 	add(oneIn(4), pick(random, companions).over(pick(random, linkKinds), little))
@@ -88,7 +89,7 @@ func (s shape) over(link linkKind, littleMemory bool) string {
 	}
 	text += ",link=" + string(link)
 	if link == slow {
-		text += ",mbit=1|2|8"
+		text += ",mbit=1|2"
 	}
 	return text
 }

@@ -28,14 +28,14 @@ func TestASeedRepeatsAloneAndAsText(t *testing.T) {
 // After a change of the generator, find seeds for these situations with --list.
 func TestQuickSeeds(t *testing.T) {
 	want := []string{
-		"port=http login:clients=50,link=near",
-		"stream:workers=16,keys=200,size=100k,link=near",
-		"port=http neighbor=300k watch:clients=100,size=1M,link=suspended",
-		"import:clients=5,workers=8,keys=8,size=1M,link=slow,mbit=8",
-		"port=http list:clients=2,keys=250,size=100k,link=slow,mbit=1",
-		"port=http import:workers=1000,keys=1000,size=20k,locked=on,link=distant",
+		"stream:workers=14,keys=200,size=100k,link=near",
+		"port=http watch:clients=100,size=1M,link=suspended",
+		"port=http proxy=on take:workers=200,keys=200,size=100k,link=vanished",
+		"port=http login:clients=200,link=near",
+		"list:clients=3,keys=250,size=100k,link=slow,mbit=1",
+		"import:workers=1000,keys=1000,size=20k,locked=on,link=distant",
+		"import:clients=5,workers=8,keys=8,size=1M,link=slow,mbit=1",
 		"import:workers=1000,keys=1000,size=100k,link=near",
-		"proxy=on neighbor=10k take:workers=200,keys=200,size=100k,link=vanished",
 	}
 	var got []string
 	for _, e := range planned(t, "quick", "any") {
