@@ -13,7 +13,6 @@ import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.DeleteOption;
-import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.LeaseOption;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.support.Observers;
@@ -43,7 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Finite bursts of clients that have no deadlines and do not retry get no error, with half of the operator's heap. */
+/**
+ * Finite bursts of clients that have no deadlines and do not retry get no error, with half of the operator's heap. It has what
+ * {@code compare-behavior} lacks: jetcd, REST, HTTP proxies, and writes that a member forwards to the leader.
+ */
 @Tag("full")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BurstsIT {
@@ -141,18 +143,6 @@ class BurstsIT {
     }
 
     @Test
-    void listsOfManyClients() {
-        List<Client> clients = clients(100);
-        GetOption prefix = GetOption.builder().isPrefix(true).build();
-        allPass(20, i -> outcome(clients.getFirst().getKVClient().put(bytes("list/" + i), MEDIUM)));
-        allPass(
-                clients.size(),
-                i -> outcome(
-                        clients.get(i).getKVClient().get(bytes("list/"), prefix),
-                        got -> got.getKvs().size() == 20));
-    }
-
-    @Test
     void deletesReturnTheirValuesBesideABystander() {
         List<Client> clients = clients(2);
         KV consumer = clients.getFirst().getKVClient();
@@ -196,18 +186,6 @@ class BurstsIT {
         for (int batch = 0; batch < 8; batch++) {
             allPass(300, _ -> outcome(kv.put(SMALL, SMALL)));
         }
-    }
-
-    @Test
-    void programsLogInTogether() throws Exception {
-        cluster.requireLogins();
-        opened.add(() -> cluster.change("POST", "auth/disable", ""));
-        List<Client> clients = Stream.generate(() -> open(jetcd(cluster.port(RequestPath.GRPC))
-                        .user(bytes("root"))
-                        .password(bytes("secret"))))
-                .limit(200)
-                .toList();
-        allPass(clients.size(), i -> outcome(clients.get(i).getKVClient().get(SMALL)));
     }
 
     private static void allPass(int calls, IntFunction<CompletableFuture<String>> call) {
