@@ -2511,8 +2511,9 @@ paths:
       summary: Download a snapshot of the whole store
       description: >-
         The response has the format of snapshot files. `paxoskv snapshot save` verifies it while it arrives. The query
-        `max_format=2` allows format 2, which is faster for a large store.
-      x-described-parameters: [max_format]
+        `max_format=2` allows format 2, which is faster for a large store. With `rescue=true`, a node whose files
+        are missing sends its last state.
+      x-described-parameters: [max_format, rescue]
       responses:
         '200':
           description: The snapshot

@@ -73,6 +73,11 @@ final class ApplyLoop implements Worker.Task {
     private volatile StateMachine machine;
     private final SortedMap<Long, Configuration> configurationsAtStart;
     private EntryApplier entryApplier;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** Stays true if an exception leaves a change of the state incomplete. */
+    private boolean changing;
+
     private boolean compacting = true;
     private long applied;
     private long emptyRounds;
@@ -182,6 +187,23 @@ final class ApplyLoop implements Worker.Task {
     @Override
     public void ended() {
         jobs.close();
+        ended.complete(null);
+    }
+
+    /** Captures the state in which the applier's thread ends. Thread-safe. */
+    CompletableFuture<Capture> captureAtEnd() {
+        return ended.thenCompose(_ -> captureLastState());
+    }
+
+    private synchronized CompletableFuture<Capture> captureLastState() {
+        CompletableFuture<Capture> made = new CompletableFuture<>();
+        if (changing || applied != machine.appliedSlot() || !storage.isLoaded()) {
+            made.completeExceptionally(
+                    Failures.excluded("this node has stopped in the middle of a change of its data"));
+        } else {
+            makeCapture(made);
+        }
+        return made;
     }
 
     @Override
@@ -229,7 +251,11 @@ final class ApplyLoop implements Worker.Task {
         for (Job job : jobs.take(waitNanos)) {
             switch (job) {
                 case Job.MakeCapture(CompletableFuture<Capture> made) -> makeCapture(made);
-                case Job.Install(StagedSnapshot snapshot) -> installNow(snapshot);
+                case Job.Install(StagedSnapshot snapshot) -> {
+                    changing = true;
+                    installNow(snapshot);
+                    changing = false;
+                }
             }
         }
     }
@@ -251,7 +277,9 @@ final class ApplyLoop implements Worker.Task {
             LockSupport.parkNanos(REPAIR_NANOS);
         }
         load.applied(System.nanoTime() - begun);
+        changing = true;
         compacting = machine.compactStep(COMPACTION_SLICE);
+        changing = false;
         if (compacting) {
             checkpoints.compacted();
         }
@@ -355,7 +383,9 @@ final class ApplyLoop implements Worker.Task {
                 continue;
             }
             int size = chosen.entry().size();
+            changing = true;
             entryApplier.apply(chosen.slot(), chosen.entry(), results);
+            changing = false;
             applied = chosen.slot();
             met = applied;
             Digest digest = new Digest(applied, machine.chainHash());

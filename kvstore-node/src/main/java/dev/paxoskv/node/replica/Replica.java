@@ -54,6 +54,8 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
     /** Why a member with a full volume serves only stale reads. */
     private static final String NO_SPACE = "the volume of this node is full";
 
+    private static final String NO_FILES = "files of this node are missing";
+
     private final ReplicaOptions options;
     private final Genesis genesis;
     private final MemberId self;
@@ -191,9 +193,14 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         }
     }
 
-    private Phase.Now phaseForClients() {
+    private Phase.Now phase() {
         Phase.Now now = phase.now();
-        if (now.state() != State.SERVING) {
+        return now.state() == State.SERVING && threads.lacksFiles() ? new Phase.Now(State.SERVING, NO_FILES) : now;
+    }
+
+    private Phase.Now phaseForClients() {
+        Phase.Now now = phase();
+        if (!now.detail().isEmpty()) {
             return now;
         }
         if (threads.isRepairing()) {
@@ -211,7 +218,7 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
 
     private void submit(CoreInput request, CompletableFuture<?> future) {
         boolean ofClient = request instanceof CoreInput.Write || request instanceof CoreInput.Read;
-        Phase.Now now = ofClient ? phaseForClients() : phase.now();
+        Phase.Now now = ofClient ? phaseForClients() : phase();
         if (!now.detail().isEmpty()) {
             future.completeExceptionally(Failures.notServing(now.detail()));
         } else if (around.space().isStalled() && !(request instanceof CoreInput.Transfer)) {
@@ -224,7 +231,7 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
     @Override
     public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
         CompletableFuture<SnapshotHandle> answer = new CompletableFuture<>();
-        var _ = read(Consistency.LINEARIZABLE)
+        var _ = read(threads.lacksFiles() ? Consistency.STALE : Consistency.LINEARIZABLE)
                 .thenAccept(everythingAcknowledged -> threads.snapshots().forBackup(newest, answer))
                 .exceptionally(failure -> {
                     answer.completeExceptionally(failure);

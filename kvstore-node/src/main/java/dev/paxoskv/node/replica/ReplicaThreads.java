@@ -32,6 +32,7 @@ import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -49,7 +50,7 @@ import org.jboss.logging.Logger;
  * </ul>
  *
  * <p>The first unexpected error in any thread stops all of them: the node promises, accepts, applies and answers nothing
- * more.
+ * more. Then the process ends, unless its files are missing: it may hold the last copy of the data, and stays for a snapshot.
  */
 final class ReplicaThreads {
     private static final Logger LOG = Logger.getLogger(ReplicaThreads.class);
@@ -85,6 +86,7 @@ final class ReplicaThreads {
     private final Worker spaceWorker;
     private final AtomicBoolean failed = new AtomicBoolean();
     private volatile CoreView coreView;
+    private volatile boolean lacksFiles;
 
     /**
      * Creates threads; {@link #start} starts them.
@@ -174,7 +176,7 @@ final class ReplicaThreads {
                 log,
                 core,
                 listener);
-        this.snapshots.madeBy(applier::capture);
+        this.snapshots.madeBy(() -> lacksFiles ? applier.captureAtEnd() : applier.capture());
         this.fetcher = new SnapshotFetcher(
                 genesis, around.network(), around.directory(), System::nanoTime, installRoom, applier);
         this.volume = spaceKeeper();
@@ -205,6 +207,7 @@ final class ReplicaThreads {
     private VolumeMonitor spaceKeeper() {
         return new VolumeMonitor(
                 around.space(),
+                new FileCheck(storage::missingFile, System::nanoTime),
                 () -> repair.isNeeded() || !storage.isLoaded(),
                 storage.member(),
                 () -> coreView.protocol(),
@@ -264,6 +267,11 @@ final class ReplicaThreads {
         return repair.isNeeded();
     }
 
+    /** Whether the threads were stopped because a file of the data directory is missing. */
+    boolean lacksFiles() {
+        return lacksFiles;
+    }
+
     StateLoad load() {
         return applier.load();
     }
@@ -298,8 +306,7 @@ final class ReplicaThreads {
         if (ended && !failed.get()) {
             checkpointAtEnd();
         } else if (!ended) {
-            LOG.warn("a thread of the node did not end in time; no data is lost, and the next start replays the"
-                    + " journal");
+            LOG.warn("a thread of the node did not end in time; the next start replays the journal");
         }
     }
 
@@ -322,15 +329,27 @@ final class ReplicaThreads {
         }
         Throwable failure =
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        // a write can fail for a missing file before the regular check notices it
+        Optional<String> missing = failure instanceof StorageException ? storage.missingFile() : Optional.empty();
+        if (missing.isPresent()) {
+            lacksFiles = true;
+            stopAll();
+            listener.evidence(standing -> standing.misses(missing.get()));
+            return;
+        }
         boolean expected = failure instanceof NodeHaltedException || failure instanceof StorageException;
         String reason = expected ? String.valueOf(failure.getMessage()) : failure.toString();
         phase.enter(State.FAILED, "the node has stopped: " + reason);
         LOG.fatal("the node stops, because it cannot continue safely: " + reason, expected ? null : failure);
+        stopAll();
+        around.onFailure().accept(reason);
+    }
+
+    private void stopAll() {
         fetcher.stop();
         List.of(coreWorker, diskWorker, applierWorker, pagesWorker, fetchWorker, spaceWorker)
                 .forEach(Worker::stop);
         applier.stop();
-        around.onFailure().accept(reason);
     }
 
     /** Receives the effects of the core. */

@@ -71,6 +71,12 @@ public interface ReplicatedStore {
         return null;
     }
 
+    /** Whether the node is out because its files are missing. Its state does not change any more. */
+    default boolean lacksFiles() {
+        Exclusion exclusion = exclusion();
+        return exclusion != null && exclusion.cause() == Exclusion.Cause.FILES_MISSING;
+    }
+
     /** Ends this node's alarm of the data quota, and returns whether there was one. */
     default boolean disarm() {
         return false;

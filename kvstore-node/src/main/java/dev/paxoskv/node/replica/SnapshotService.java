@@ -7,7 +7,8 @@ import java.util.concurrent.CompletableFuture;
 public interface SnapshotService {
 
     /**
-     * Takes a snapshot. This is linearizable and needs a quorum; reading the snapshot does not.
+     * Takes a snapshot. This is linearizable and needs a quorum; reading the snapshot does not. Only a node whose files are
+     * missing returns its last state instead, so a caller that needs all writes makes a linearizable read first.
      *
      * @param newest the newest format that the reader supports
      * @return the snapshot. The caller closes it, even if it is no longer needed when it arrives, unless the caller has

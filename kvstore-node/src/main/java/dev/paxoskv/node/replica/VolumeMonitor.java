@@ -35,6 +35,7 @@ final class VolumeMonitor implements Worker.Task {
     private static final int RARELY = 5;
 
     private final SpaceQuota guard;
+    private final FileCheck files;
     private final BooleanSupplier lacksState;
     private final MemberId self;
     private final Supplier<PaxosNode.Status> protocol;
@@ -53,6 +54,7 @@ final class VolumeMonitor implements Worker.Task {
      * Creates a keeper.
      *
      * @param guard receives the measurements
+     * @param files runs before each measurement
      * @param lacksState whether the state of this member is damaged or not loaded
      * @param self this member
      * @param protocol the state of the core
@@ -62,6 +64,7 @@ final class VolumeMonitor implements Worker.Task {
      */
     VolumeMonitor(
             SpaceQuota guard,
+            FileCheck files,
             BooleanSupplier lacksState,
             MemberId self,
             Supplier<PaxosNode.Status> protocol,
@@ -69,6 +72,7 @@ final class VolumeMonitor implements Worker.Task {
             Consumer<MemberId> transfer,
             LongSupplier nanoTime) {
         this.guard = guard;
+        this.files = files;
         this.lacksState = lacksState;
         this.self = self;
         this.protocol = protocol;
@@ -80,6 +84,7 @@ final class VolumeMonitor implements Worker.Task {
 
     @Override
     public void runOnce(long waitNanos) {
+        files.run();
         PaxosNode.Status now = protocol.get();
         List<MemberId> members = now.latest().members().stream().map(Member::id).toList();
         guard.measureMemory(leaseBytes.getAsLong());

@@ -207,7 +207,8 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
 
     @Override
     public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
-        return whenAdmitted(running -> running.snapshot(newest));
+        Replica halted = lacksFiles() ? replica : null;
+        return halted != null ? halted.snapshot(newest) : whenAdmitted(running -> running.snapshot(newest));
     }
 
     @Override

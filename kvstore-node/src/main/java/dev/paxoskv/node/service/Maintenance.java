@@ -82,19 +82,31 @@ public final class Maintenance {
      * @param newest the newest format that the client can read
      */
     public CompletableFuture<Snapshot> snapshot(RequestContext request, SnapshotFormat newest) {
-        return access.administer(request, "read a snapshot")
-                .thenCompose(_ -> request.await(snapshots.snapshot(newest)))
-                .thenApply(handle -> {
-                    SnapshotStream stream = new SnapshotStream(handle);
-                    return new Snapshot(
-                            handle.header().genesis().cluster(),
-                            handle.header().revision(),
-                            new Parts<>(
-                                    access,
-                                    request.withoutClass(),
-                                    () -> Optional.ofNullable(stream.next()),
-                                    handle::close));
-                });
+        return access.administer(request, "read a snapshot").thenCompose(_ -> capture(request, newest));
+    }
+
+    /**
+     * The same, but a node whose files are missing returns its last state, and decides with the users of that state. A regular
+     * backup must not get it, because the other members may have gone on.
+     */
+    public CompletableFuture<Snapshot> rescue(RequestContext request, SnapshotFormat newest) {
+        if (!access.node().lacksFiles()) {
+            return snapshot(request, newest);
+        }
+        request.audit().administers("rescue a snapshot");
+        access.rights(request).requireAdministrator();
+        return capture(request, newest);
+    }
+
+    private CompletableFuture<Snapshot> capture(RequestContext request, SnapshotFormat newest) {
+        return request.await(snapshots.snapshot(newest)).thenApply(handle -> {
+            SnapshotStream stream = new SnapshotStream(handle);
+            return new Snapshot(
+                    handle.header().genesis().cluster(),
+                    handle.header().revision(),
+                    new Parts<>(
+                            access, request.withoutClass(), () -> Optional.ofNullable(stream.next()), handle::close));
+        });
     }
 
     /**

@@ -16,7 +16,7 @@ public final class LargeValues {
     public static void requireHeapFor(int bytes) {
         if (bytes > MemoryPlan.ofProcess().valueBytes()) {
             throw new StorageException("The heap is too small for a stored value or request of " + bytes
-                    + " bytes. No data is lost. Start again with a heap of more than "
+                    + " bytes. Start again with a heap of more than "
                     + Math.ceilDiv(MemoryPlan.heapForValue(bytes), MIB)
                     + " MiB: set -Xmx in PAXOSKV_JAVA_OPTS, or a memory limit of twice that size.");
         }

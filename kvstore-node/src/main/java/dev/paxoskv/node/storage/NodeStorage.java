@@ -192,6 +192,12 @@ public interface NodeStorage extends AutoCloseable {
     StateInstall install();
 
     /**
+     * Returns the path of a file that the next start needs, but that was deleted, moved or replaced. Thread-safe; may wait for
+     * the disk.
+     */
+    Optional<String> missingFile();
+
+    /**
      * Closes and unlocks the directory, without a checkpoint: commands applied since the last one are applied again after
      * the next start. Call it when no other thread uses the storage.
      */

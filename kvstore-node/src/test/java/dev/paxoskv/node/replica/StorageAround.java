@@ -40,6 +40,11 @@ public class StorageAround implements NodeStorage {
     }
 
     @Override
+    public Optional<String> missingFile() {
+        return delegate.missingFile();
+    }
+
+    @Override
     public Recovered recovered() {
         return delegate.recovered();
     }

@@ -41,9 +41,11 @@ final class SnapshotDownload {
     private final EndpointOptions endpoints;
     private final SnapshotOutput out;
     private final Console console;
+    private final boolean rescue;
     private boolean connectionBroke;
 
-    SnapshotDownload(EndpointOptions endpoints, SnapshotOutput out, Console console) {
+    SnapshotDownload(EndpointOptions endpoints, SnapshotOutput out, Console console, boolean rescue) {
+        this.rescue = rescue;
         this.endpoints = endpoints;
         this.out = out;
         this.console = console;
@@ -106,7 +108,7 @@ final class SnapshotDownload {
 
     private HttpReply send(Http http, URI endpoint) throws Broken {
         try {
-            Call call = StoreCalls.snapshot(SnapshotFormat.NEWEST.number());
+            Call call = StoreCalls.snapshot(SnapshotFormat.NEWEST.number(), rescue);
             return http.send(endpoint, call.method(), call.target(), call.body(), call.headers());
         } catch (ConnectException _) {
             throw new Broken("cannot connect; check that the node is running");

@@ -69,6 +69,12 @@ public final class SnapshotSaveCommand extends ClientCommand {
     private boolean verify;
 
     @Option(
+            names = "--rescue",
+            description =
+                    "Accept the last state of a node whose files are missing. It can lack writes of other members.")
+    private boolean rescue;
+
+    @Option(
             names = "--result-file",
             paramLabel = "FILE",
             description =
@@ -103,7 +109,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
 
     private SnapshotFile.Verified save(SnapshotLocation target) throws IOException {
         try (SnapshotOutput out = target.write(parents, encryption.keysToWrite(console))) {
-            SnapshotFile.Verified saved = new SnapshotDownload(endpoints, out, console).run();
+            SnapshotFile.Verified saved = new SnapshotDownload(endpoints, out, console, rescue).run();
             requireFree(target);
             out.complete(verify ? written -> requireSame(target, written, saved) : null);
             return saved;

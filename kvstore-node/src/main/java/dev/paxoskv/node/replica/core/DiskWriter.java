@@ -93,10 +93,14 @@ public final class DiskWriter implements Worker.Task {
                 list.forEach(request -> requests.add((Persist) request));
             }
         }
-        if (!requests.isEmpty()) {
-            persist(requests);
+        try {
+            if (!requests.isEmpty()) {
+                persist(requests);
+            }
+            barriers.forEach(barrier -> barrier.complete(null));
+        } finally {
+            barriers.forEach(barrier -> barrier.cancel(false)); // after a failed write
         }
-        barriers.forEach(barrier -> barrier.complete(null));
     }
 
     /** Returns the duration in microseconds. */

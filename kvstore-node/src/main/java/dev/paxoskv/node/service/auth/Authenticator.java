@@ -244,15 +244,18 @@ public final class Authenticator implements AutoCloseable {
                 return CompletableFuture.completedFuture(new Principal(user.name(), user.credential()));
             }
         }
-        return node.read(Consistency.LINEARIZABLE).thenCompose(view -> {
-            List<String> names =
-                    usersIn(view.auth(), credentials).stream().map(User::name).toList();
-            return checkEach(
-                    from,
-                    view.auth(),
-                    names.isEmpty() ? List.of(credentials.substring(0, credentials.indexOf(':'))) : names,
-                    credentials);
-        });
+        // a node without its files has no quorum, and an administrator must be able to rescue its data
+        return node.read(node.lacksFiles() ? Consistency.STALE : Consistency.LINEARIZABLE)
+                .thenCompose(view -> {
+                    List<String> names = usersIn(view.auth(), credentials).stream()
+                            .map(User::name)
+                            .toList();
+                    return checkEach(
+                            from,
+                            view.auth(),
+                            names.isEmpty() ? List.of(credentials.substring(0, credentials.indexOf(':'))) : names,
+                            credentials);
+                });
     }
 
     private static List<User> usersIn(AuthState auth, String credentials) {

@@ -48,6 +48,11 @@ final class MemoryStorage implements NodeStorage, LogReader {
     }
 
     @Override
+    public Optional<String> missingFile() {
+        return Optional.empty();
+    }
+
+    @Override
     public MemberId member() {
         return member;
     }

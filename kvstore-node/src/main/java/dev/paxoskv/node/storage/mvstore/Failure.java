@@ -11,8 +11,8 @@ final class Failure {
     private static final String CHECK_DISK =
             "The node stops: the state of this write on the disk is unknown, and a retry"
                     + " cannot determine it. Check free space, permissions and the disk's health, then start the node again.";
-    private static final String MORE_HEAP = "The node stops: its heap is too small. The disk has no"
-            + " problem. Start the node again with a larger heap (-Xmx), or with a smaller cache.";
+    private static final String MORE_HEAP = "The node stops: its heap is too small."
+            + " Start the node again with a larger heap (-Xmx), or with a smaller cache.";
 
     private final AtomicReference<@Nullable StorageException> first = new AtomicReference<>();
     private final MVStore store;
@@ -59,7 +59,7 @@ final class Failure {
     /** Records a failure, and returns the exception to throw. */
     StorageException of(String doing, String file, Throwable cause) {
         StorageException failure = new StorageException(
-                doing + " " + file + " failed: " + describe(cause) + ". No acknowledged data is lost. "
+                doing + " " + file + " failed: " + describe(cause) + ". "
                         + (isOutOfMemory(cause) ? MORE_HEAP : CHECK_DISK),
                 cause);
         first.compareAndSet(null, failure);

@@ -56,6 +56,7 @@ final class MvNodeStorage implements NodeStorage {
 
     private final StoreFile maps;
     private final Journal journal;
+    private final NeededFiles files;
     private final PaxosLog log;
     private final StateGenerations states;
     private final NodeMeta meta;
@@ -92,6 +93,7 @@ final class MvNodeStorage implements NodeStorage {
         LogPosition opened = log.position();
         long needed = Math.min(meta.unapplied(), log.neededFrom(opened, opened.truncatedUpTo()));
         this.journal = Journal.open(disk, meta.directory().value(), options.segmentBytes(), scan);
+        this.files = new NeededFiles(disk, scan.segments());
         log.reached(journal.end());
         this.journaledBytes.set(scan.end() - opened.journal());
         meta.upgrade();
@@ -253,6 +255,11 @@ final class MvNodeStorage implements NodeStorage {
     @Override
     public Optional<StateDamage> stateDamage() {
         return Optional.ofNullable(damaged.what()).map(what -> new StateDamage(what, meta.applied()));
+    }
+
+    @Override
+    public Optional<String> missingFile() {
+        return files.missing();
     }
 
     @Override

@@ -262,6 +262,12 @@ final class SimulatedDisk implements Disk {
         }
     }
 
+    /** No other program deletes or replaces these files. */
+    @Override
+    public Object identity(String name) {
+        return name;
+    }
+
     @Override
     public String path(String name) {
         return "/simulated/" + name;

@@ -24,6 +24,15 @@ public final class Advice {
                 + " its newest directory. If that is lost, or the node has served on this one, " + replace(member);
     }
 
+    static String filesMissing(MemberId member, String file) {
+        return file + " was deleted, moved or replaced while this node ran, so it has stopped voting. This process may"
+                + " have the last copy of the data: before you stop it, run 'paxoskv snapshot save FILE --rescue' with"
+                + " this node as the endpoint. If the files were only moved, move them back and restart the node."
+                + " Otherwise, if the other members serve, run 'paxoskv member remove " + member + "', stop the node, "
+                + REJOIN
+                + ". If a majority has lost its files, restore the snapshot with the highest revision";
+    }
+
     /** Explains a removal, on either side. */
     public static String removed(MemberId member) {
         return "member " + member

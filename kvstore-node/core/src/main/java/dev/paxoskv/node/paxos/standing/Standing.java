@@ -38,6 +38,7 @@ public final class Standing {
     /** The last settled configuration and the newest one. */
     private List<Configuration> configurations = List.of();
 
+    private @Nullable String missingFile;
     private boolean leaving;
     private boolean copying;
     private boolean retired;
@@ -142,6 +143,11 @@ public final class Standing {
         retired = true;
     }
 
+    /** The next start would not find this file. That is not saved, because a start checks its files itself. */
+    public void misses(String file) {
+        missingFile = file;
+    }
+
     /** A member does not find this node at its address. */
     public void displaced(String explanation) {
         displacement = explanation;
@@ -230,6 +236,11 @@ public final class Standing {
 
     /** Of several causes, the first one has the right advice. For example, a copy must not advise to replace its original. */
     private @Nullable Exclusion exclusion(List<MemberId> differing, Trust history) {
+
+        if (missingFile != null && !retired) {
+            // not final, because the end of the process would free the deleted files
+            return new Exclusion(Cause.FILES_MISSING, Advice.filesMissing(self, missingFile), false);
+        }
         if (retired || leaving) {
             return new Exclusion(Cause.REMOVED, Advice.removed(self), retired);
         }

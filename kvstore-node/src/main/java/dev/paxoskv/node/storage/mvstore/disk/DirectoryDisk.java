@@ -11,6 +11,8 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -86,6 +88,14 @@ public final class DirectoryDisk implements Disk {
             volume = known;
         }
         return known.getUsableSpace();
+    }
+
+    @Override
+    public Object identity(String name) throws IOException {
+        return Objects.requireNonNullElse(
+                Files.readAttributes(directory.resolve(name), BasicFileAttributes.class)
+                        .fileKey(),
+                name);
     }
 
     @Override

@@ -31,6 +31,14 @@ public interface Disk {
     /** The free space on the volume, in bytes. */
     long freeBytes() throws IOException;
 
+    /**
+     * Returns a value that differs after another file has taken this name, such as the inode. Some file systems keep it only
+     * while the file is open.
+     *
+     * @throws java.nio.file.NoSuchFileException if no file has this name
+     */
+    Object identity(String name) throws IOException;
+
     /** The path of a file, for messages. */
     String path(String name);
 

@@ -117,6 +117,11 @@ public final class WaitForSpaceDisk implements Disk {
     }
 
     @Override
+    public Object identity(String name) throws IOException {
+        return disk.identity(name);
+    }
+
+    @Override
     public String path(String name) {
         return disk.path(name);
     }

@@ -21,7 +21,7 @@ public final class Segments {
         return byBase.firstEntry().getValue();
     }
 
-    Segment last() {
+    public Segment last() {
         return byBase.lastEntry().getValue();
     }
 

@@ -45,6 +45,10 @@ public final class StoreCalls {
         return Call.get(ADMIN + "/snapshot").with("max_format", maxFormat);
     }
 
+    public static Call snapshot(int maxFormat, boolean rescue) {
+        return snapshot(maxFormat).flag("rescue", rescue);
+    }
+
     public static Call readLog(long from) {
         return LOG_STATUS.with("from", from).with("keep", from);
     }

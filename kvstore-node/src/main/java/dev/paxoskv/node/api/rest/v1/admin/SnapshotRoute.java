@@ -17,7 +17,9 @@ public record SnapshotRoute(Services services) {
     public void send(Exchange exchange) {
         long format = exchange.onlyReads().target().positive("max_format", SnapshotFormat.BY_KEY.number());
         exchange.when(
-                services.maintenance().snapshot(exchange.context(), SnapshotFormat.upTo(format)),
+                exchange.target().flag("rescue")
+                        ? services.maintenance().rescue(exchange.context(), SnapshotFormat.upTo(format))
+                        : services.maintenance().snapshot(exchange.context(), SnapshotFormat.upTo(format)),
                 snapshot -> new Download(exchange, snapshot).start());
     }
 

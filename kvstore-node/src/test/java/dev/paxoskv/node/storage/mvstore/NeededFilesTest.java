@@ -1,0 +1,94 @@
+package dev.paxoskv.node.storage.mvstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.storage.NodeStorage;
+import dev.paxoskv.node.storage.StorageListener;
+import dev.paxoskv.node.storage.StorageOptions;
+import dev.paxoskv.node.storage.mvstore.disk.DirectoryDisk;
+import dev.paxoskv.node.storage.mvstore.journal.Segment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NeededFilesTest {
+    @TempDir
+    Path root;
+
+    private int batches;
+    private Path data;
+    private NodeStorage storage;
+
+    @BeforeEach
+    void openWithSeveralSegments() throws IOException {
+        data = root.resolve("data");
+        storage = new MvStoreEngine()
+                .open(data, new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, StorageListener.NONE));
+        storage.form(Workload.GENESIS);
+        while (segments().size() < 2) {
+            storage.append(Workload.batch(++batches));
+        }
+        assertThat(storage.missingFile()).isEmpty();
+    }
+
+    @AfterEach
+    void close() {
+        storage.close();
+    }
+
+    private List<Path> segments() throws IOException {
+        return new DirectoryDisk(data)
+                .list().stream().filter(Segment::isName).map(data::resolve).toList();
+    }
+
+    private void replaceWithCopy(Path file) throws IOException {
+        Files.move(Files.copy(file, root.resolve("copy")), file, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @Test
+    void missesEachNeededFileUntilItIsBack() throws IOException {
+        for (Path file : List.of(
+                data.resolve(StoreFile.NAME), segments().getFirst(), segments().getLast())) {
+            Path aside = Files.move(file, root.resolve("aside"));
+            assertThat(storage.missingFile()).contains(file.toString());
+            Files.move(aside, file);
+            assertThat(storage.missingFile()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCopyCannotReplaceAFileThatIsBeingWritten() throws IOException {
+        replaceWithCopy(segments().getFirst());
+        assertThat(storage.missingFile()).isEmpty();
+        for (Path file : List.of(segments().getLast(), data.resolve(StoreFile.NAME))) {
+            replaceWithCopy(file);
+            assertThat(storage.missingFile()).contains(file.toString());
+        }
+    }
+
+    @Test
+    void findsAMovedDirectoryThroughALink() throws IOException {
+        Path moved = Files.move(data, root.resolve("moved"));
+        assertThat(storage.missingFile()).isPresent();
+        Files.createSymbolicLink(data, moved);
+        assertThat(storage.missingFile()).isEmpty();
+    }
+
+    @Test
+    void doesNotMissReleasedSegments() throws IOException {
+        Path first = segments().getFirst();
+        while (Files.exists(first)) {
+            storage.append(Workload.batch(++batches));
+            long applied = storage.recovered().chosenUpTo();
+            storage.checkpoint(applied).join();
+            storage.truncate(applied);
+        }
+        assertThat(storage.missingFile()).isEmpty();
+    }
+}
