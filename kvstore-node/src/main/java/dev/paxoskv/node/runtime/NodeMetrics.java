@@ -95,6 +95,10 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         bytesSent = counter("paxoskv.peer.sent.bytes", "Bytes sent to peers");
         messagesReceived = counter("paxoskv.peer.received.messages", "Messages received from peers");
         bytesReceived = counter("paxoskv.peer.received.bytes", "Bytes received from peers");
+        FunctionCounter.builder("paxoskv.output.dropped.lines", StandardStreams.class, _ ->
+                        (double) StandardStreams.droppedLines())
+                .description("Lines for standard output or standard error that were dropped")
+                .register(registry);
         FunctionCounter.builder("paxoskv.task.failures", PeriodicTasks.class, _ -> (double) PeriodicTasks.failures())
                 .description("Runs of background tasks that ended with an unexpected error")
                 .register(registry);

@@ -75,6 +75,7 @@ public final class QuarkusHost extends Application {
             Application created = create();
             quarkus = created;
             created.start(args);
+            StandardStreams.attachLog();
             node.announceWhenReady();
         } catch (Throwable e) {
             node.stop();
@@ -99,6 +100,7 @@ public final class QuarkusHost extends Application {
             if (running != null) {
                 running.stop();
             }
+            StandardStreams.drain(); // after a signal, its own hook has run before these last lines
         }
     }
 

@@ -11,6 +11,7 @@ import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.LocalPort;
 import dev.paxoskv.node.runtime.QuarkusHost;
 import dev.paxoskv.node.runtime.Server;
+import dev.paxoskv.node.runtime.StandardStreams;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.storage.EtcdDirectory;
 import dev.paxoskv.node.storage.StorageException;
@@ -211,9 +212,10 @@ public final class NodeCommand implements Callable<Integer> {
         rejectDataOfEtcd(config.dataDirectory(), config);
         check.accept(config);
         EpollLibrary.load(config.dataDirectory());
-        // in development mode the servers keep their ports across reloads
+        // in development mode the servers keep their ports across reloads, and Quarkus owns the terminal
         if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
             PortCheck.check(config);
+            StandardStreams.install();
         }
         configureHttp(config);
         return runNode(config);

@@ -1,0 +1,83 @@
+package dev.paxoskv.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.cli.CommandLineRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real node whose host stops reading its log, and then deletes its files. */
+@Tag("ci")
+@EnabledOnOs(OS.LINUX)
+class HostFaultsIT {
+    private final NodePorts ports = NodePorts.free(1).getFirst();
+    private final HttpNode http = new HttpNode(ports, TestCluster.PATIENCE);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void onlyAnAdministratorWhoAsksForItRescuesTheDataAndTheNodeStillStops() throws IOException {
+        Path data = directory.resolve("data");
+        String pipe = directory.resolve("pipe").toString();
+        Path cluster =
+                Files.writeString(directory.resolve("cluster.json"), "[" + ports.clusterLine(data.toString()) + "]");
+        try (NodeProcess node = new NodeProcess(
+                        List.of("node", "--cluster", cluster.toString(), "--index", "0"), directory.resolve("log"))
+                .wrappedBy(List.of("sh", "-c", "mkfifo \"$0\" && exec \"$@\" 1<>\"$0\"", pipe))
+                .start()) {
+            Await.until(node::output, TestCluster.PATIENCE, http::isReady);
+            assertThat(http.put("key", new byte[100_000]).statusCode()).isEqualTo(201);
+            enableLogins();
+            assertThat(Commands.succeeds("dd", "if=/dev/zero", "of=" + pipe, "bs=1", "oflag=nonblock"))
+                    .as("fails when the pipe is full")
+                    .isFalse();
+
+            assertThat(Commands.succeeds("rm", "-r", data.toString())).isTrue();
+            Await.until(
+                    "the node is out",
+                    TestCluster.PATIENCE,
+                    () -> http.text("/q/metrics").orElse("").matches("(?s).*\"files_missing\",?} 1.*"));
+
+            assertThat(http.isReady()).isFalse();
+            assertThat(http.text("/livez")).contains("ok\n");
+            assertRescueNeedsAnAdministratorAndTheOption();
+            node.terminate();
+            assertThat(node.awaitEnd(TestCluster.PATIENCE)).isIn(0, 143);
+        }
+    }
+
+    private void enableLogins() {
+        CheapLogins.addUser(ports, false, "root", "secret");
+        CheapLogins.addUser(ports, false, "guest", "secret");
+        assertThat(run("user", "grant-role", "root", "root").exitCode()).isZero();
+        assertThat(run("auth", "enable").exitCode()).isZero();
+    }
+
+    private void assertRescueNeedsAnAdministratorAndTheOption() {
+        String file = directory.resolve("snapshot").toString();
+        assertThat(run("snapshot", "save", file, "--user=root:secret").errors()).contains("was deleted", "--rescue");
+        for (String user : List.of("--user=guest:secret", "--user=root:wrong")) {
+            assertThat(run("snapshot", "save", file, "--rescue", user).exitCode())
+                    .isNotZero();
+        }
+        assertThat(run("snapshot", "save", file, "--rescue").exitCode()).isNotZero();
+        assertThat(Path.of(file)).doesNotExist();
+
+        CommandLineRun saved = run("snapshot", "save", file, "--rescue", "--user=root:secret", "-o", "json");
+        assertThat(saved.text()).as(saved.errors()).contains("\"revision\":\"2\"", "\"keys\":\"1\"");
+    }
+
+    private CommandLineRun run(String... arguments) {
+        return CommandLineRun.of(Stream.concat(Stream.of(arguments), Stream.of("--endpoints", http.url()))
+                .toArray(String[]::new));
+    }
+}
