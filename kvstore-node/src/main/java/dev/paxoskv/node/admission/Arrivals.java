@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** The large requests of a connection while they arrive. Runs on its event loop. */
 public final class Arrivals {
-    /** A client that sends less in this time loses its room. Its request can still arrive, within the budget for requests. */
+    /** A client that sends less in this time loses its room. Its request can still arrive, within the spare pool. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final long PROGRESS_BYTES = 4 << 10;
@@ -30,19 +30,29 @@ public final class Arrivals {
     }
 
     /** Reserves room for a request until its scope ends. Returns a scope that lasts while the request must not be read. */
-    Scope reserve(Room room, Scope request, long bytes) {
-        Scope reserved = request.child();
+    Scope reserve(Ledger ledger, Ledger.Claim claim, Scope request, long bytes) {
+        Scope reserved = request.onEnd(() -> {
+            if (request.hasEnded()) {
+                claim.release();
+            } else {
+                claim.revoke();
+            }
+        });
         Scope delay = request.child();
         Runnable granted = () -> {
+            if (reserved.hasEnded()) {
+                return;
+            }
             holders.add(reserved);
             reserved.onEnd(() -> holders.remove(reserved));
             keepWhileSending(reserved);
             delay.end();
             if (!isProbing) {
-                probe(room);
+                probe(ledger);
             }
         };
-        if (room.reserve(connection, reserved, bytes, granted)) {
+        // a client can announce any size
+        if (claim.reserve(Math.min(bytes, ledger.limit() / 2), () -> connection.later(granted))) {
             granted.run();
         } else {
             waiting++;
@@ -69,7 +79,7 @@ public final class Arrivals {
      * Takes the room sooner from a client of HTTP/2 that answers a ping but sends nothing. HAProxy stops all streams of its client
      * while one of them has no window, so the requests with room cannot arrive until the waiting ones have some too.
      */
-    private void probe(Room room) {
+    private void probe(Ledger ledger) {
         Http2Intake intake = connection.intake();
         isProbing = connection.hasWindows() && !holders.isEmpty();
         if (intake == null || !isProbing) {
@@ -78,22 +88,26 @@ public final class Arrivals {
         long before = received;
         List<Scope> asked = List.copyOf(holders);
         connection.scope().schedule(connection.loop(), PROBE, () -> {
-            if (received > before || room.waiting() == 0) {
-                probe(room);
+            if (received > before || ledger.waits().waiting() == 0) {
+                probe(ledger);
                 return;
             }
-            intake.ping(() -> {
+            intake.pings().send(connection.scope(), () -> {
                 if (received == before) {
                     asked.forEach(Scope::end);
                 }
-                probe(room);
+                probe(ledger);
             });
         });
     }
 
-    /** Whether it has large requests, and none of them has room. */
-    boolean onlyWait() {
-        return waiting > 0 && holders.isEmpty();
+    /** Whether one of its requests has a reservation. */
+    boolean haveRoom() {
+        return !holders.isEmpty();
+    }
+
+    boolean areWaiting() {
+        return waiting > 0;
     }
 
     void delayed() {

@@ -19,6 +19,8 @@ public final class ArrivingBody {
     private final Scope scope;
     private final ClientConnection connection;
     private final MemoryLimits memory;
+    private final Ledger.Claim claim;
+    private final Ledger.Charge charge;
     private final long announced;
     private final int limit;
     private byte[] bytes = EMPTY;
@@ -35,7 +37,8 @@ public final class ArrivingBody {
     }
 
     /** @param announced the length of the body; negative if it is unknown */
-    public ArrivingBody(ClientConnection connection, Scope call, MemoryLimits memory, int limit, long announced) {
+    public ArrivingBody(
+            ClientConnection connection, int stream, Scope call, MemoryLimits memory, int limit, long announced) {
         this.connection = connection;
         this.memory = memory;
         this.announced = announced < 0 ? Long.MAX_VALUE : announced;
@@ -44,6 +47,8 @@ public final class ArrivingBody {
             bytes = EMPTY;
             size = 0;
         });
+        claim = connection.requestOf(stream, scope, memory.requests());
+        charge = claim.charge(scope);
     }
 
     /**
@@ -54,9 +59,7 @@ public final class ArrivingBody {
      */
     public boolean add(int length, ObjIntConsumer<byte[]> part) {
         received += length;
-        if (state == State.ACCEPTED
-                && received <= limit
-                && connection.takeRequestBytes(scope, memory.requests(), length)) {
+        if (state == State.ACCEPTED && received <= limit && connection.countArrived(charge, received)) {
             if (received > bytes.length) {
                 bytes = Arrays.copyOf(bytes, Math.clamp(2L * bytes.length, size + length, limit));
             }
@@ -77,7 +80,7 @@ public final class ArrivingBody {
         }
         connection.arrivals().received(added);
         if (delay == null) {
-            delay = connection.arrivals().reserve(memory.room(), scope, Math.min(announced, limit));
+            delay = connection.arrivals().reserve(memory.requests(), claim, scope, Math.min(announced, limit));
             if (!delay.hasEnded()) {
                 delay.onEnd(() -> connection.reads(true));
             }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 public final class CallAttributes {
     private static final Attributes.Key<ClientConnection> KEY = Attributes.Key.create("client-connection");
 
+    /** The stream of a call that does not start while its headers are read. */
+    public static final Attributes.Key<Integer> STREAM = Attributes.Key.create("stream");
+
     private CallAttributes() {}
 
     /** Adds a new connection to the attributes of its calls. */
@@ -42,5 +45,11 @@ public final class CallAttributes {
             throw new IllegalStateException("a call without a connection");
         }
         return connection;
+    }
+
+    /** The stream of a call that is starting. */
+    public static int streamOf(ServerCall<?, ?> call) {
+        Integer stream = call.getAttributes().get(STREAM);
+        return stream == null ? connectionOf(call).currentStream() : stream;
     }
 }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The connection of a client, on any port and with any protocol. Its scope is the parent of the scopes of its calls. */
 public final class ClientConnection {
+    /** The stream id for a call over HTTP/1.1. */
+    public static final int NO_STREAM = -1;
+
     /** In dev mode, a connection outlives this class, and must not hand an old instance to the new one. */
     private static final AttributeKey<ClientConnection> KEY =
             AttributeKey.valueOf("paxoskv.connection." + System.identityHashCode(ClientConnection.class));
@@ -32,7 +35,10 @@ public final class ClientConnection {
     private final AtomicLong sent = new AtomicLong();
     private volatile @Nullable Rejections rejections;
     private volatile @Nullable Http2Intake intake;
-    private volatile @Nullable Rooms relayed;
+    private volatile @Nullable CallMemory relayed;
+
+    /** The latest call over HTTP/1.1. */
+    private volatile @Nullable CallMemory latest;
 
     private ClientConnection(Channel channel) {
         this.channel = channel;
@@ -90,23 +96,54 @@ public final class ClientConnection {
         Refusals.log(channel, cause);
     }
 
-    /** Counts bytes that have arrived. Returns false, and counts a rejection, if they do not fit. */
-    public boolean takeRequestBytes(Scope request, Budget budget, long bytes) {
-        boolean fits = request.takeBytes(budget, bytes);
-        if (!fits && !request.hasEnded()) {
+    /** Sets the number of bytes that have arrived. Returns false, and counts a rejection, if they do not fit. */
+    public boolean countArrived(Ledger.Charge request, long total) {
+        boolean fits = request.set(total);
+        if (!fits && !scope.hasEnded()) {
             rejected(Limit.REQUEST_BYTES);
         }
         return fits;
     }
 
+    /** The claim for the request of a stream, which with HTTP/2 may have a reservation already. On the event loop. */
+    public Ledger.Claim requestOf(int stream, Scope request, Ledger requests) {
+        Http2Intake own = intake;
+        InboundStream known = own == null || own.isUpgrading() ? null : own.find(stream);
+        return known == null ? requests.claim(this, request) : known.handOver();
+    }
+
     /** This connection carries one request of another port, whose memory that request must wait for. */
-    public void relays(Rooms ofClient) {
+    public void relays(CallMemory ofClient) {
         relayed = ofClient;
     }
 
-    public Rooms rooms(Scope call, MemoryLimits memory) {
-        Rooms ofClient = relayed;
-        return ofClient == null ? new Rooms(this, call, memory) : ofClient;
+    /** Returns the memory of a new call. gRPC on the HTTP port uses the memory of that port. On the event loop. */
+    public CallMemory beginCall(int stream, Scope call, MemoryLimits memory) {
+        Http2Intake own = intake;
+        CallMemory ofClient = relayed;
+        CallMemory begun =
+                ofClient == null ? new CallMemory(this, call, own == null ? memory : own.memory()) : ofClient;
+        InboundStream known = own == null ? null : own.find(stream);
+        if (known != null) {
+            known.call = begun;
+        } else if (own == null) {
+            latest = begun;
+        }
+        return begun;
+    }
+
+    /** The call that the bytes of a stream answer, or else memory without a reservation. On the event loop. */
+    public CallMemory callOf(int stream, MemoryLimits memory) {
+        Http2Intake own = intake;
+        InboundStream known = own == null ? null : own.find(stream);
+        CallMemory call = known != null ? known.call : own == null ? latest : null;
+        return call == null ? new CallMemory(this, scope, memory) : call;
+    }
+
+    /** The stream whose frame is being passed on. gRPC starts a call meanwhile, and does not tell its stream. */
+    public int currentStream() {
+        Http2Intake own = intake;
+        return own == null ? NO_STREAM : own.current();
     }
 
     public Arrivals arrivals() {
@@ -191,5 +228,12 @@ public final class ClientConnection {
     public void close() {
         ChannelHandlerContext first = channel.pipeline().firstContext();
         var _ = first == null ? channel.close() : first.close();
+    }
+
+    /** The address of the client. */
+    @Override
+    public String toString() {
+        String address = CallAttributes.text(channel.remoteAddress());
+        return address.isEmpty() ? "a local socket" : address;
     }
 }

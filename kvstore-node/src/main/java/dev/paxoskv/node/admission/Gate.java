@@ -13,7 +13,7 @@ import io.netty.channel.Channel;
  *   <li>Its head passes each {@link Check}. The ports build their chains of handlers from that enum.
  *   <li>A large body waits for room: in an {@link Http2Intake}, or with HTTP/1.1 as an {@link ArrivingBody}.
  *   <li>The decoded request waits for its turn in the fair queues.
- *   <li>A large answer waits for room before it is made: see {@link Rooms}.
+ *   <li>A large answer waits for room before it is made: see {@link CallMemory}.
  * </ol>
  *
  * <p><b>A node delays.</b> It rejects a request only before its execution, and only if it can never fit, if an administrator's

@@ -2,7 +2,6 @@ package dev.paxoskv.node.admission;
 
 import dev.paxoskv.node.network.Refusals;
 import dev.paxoskv.node.replica.request.Limit;
-import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -26,12 +25,12 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
     /** Servers reject longer heads, so what exceeds this is the rest of a body that the server does not keep. */
     private static final int LONGEST = 128 << 10;
 
-    private final Budget memory;
+    private final Ledger memory;
     private final Duration arrival;
     private boolean complete;
     private boolean receivesBody;
     private long received;
-    private long taken;
+    private Ledger.@Nullable Charge charge;
     private boolean hasDeadline;
     private @Nullable Scope head;
 
@@ -41,7 +40,7 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
      * @param memory the memory budget for the heads of all connections
      * @param arrival the time in which a head has to arrive
      */
-    public HeadLimit(Budget memory, Duration arrival) {
+    public HeadLimit(Ledger memory, Duration arrival) {
         this.memory = memory;
         this.arrival = arrival;
     }
@@ -86,10 +85,11 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
                     .schedule(context.executor(), arrival, () -> close(context, "its request did not arrive in time"));
         }
         if (received > SMALL) {
-            long more = received - taken;
-            if (ClientConnection.of(context.channel()).takeRequestBytes(head(context), memory, more)) {
-                taken += more;
-            } else {
+            ClientConnection connection = ClientConnection.of(context.channel());
+            if (charge == null) {
+                charge = memory.claim(connection, head(context)).charge(head(context));
+            }
+            if (!connection.countArrived(charge, received)) {
                 close(context, Limit.REQUEST_BYTES.cause());
             }
         }
@@ -109,7 +109,7 @@ public final class HeadLimit extends ChannelInboundHandlerAdapter {
 
     private void release() {
         received = 0;
-        taken = 0;
+        charge = null;
         hasDeadline = false;
         if (head != null) {
             head.end();

@@ -1,9 +1,7 @@
 package dev.paxoskv.node.admission;
 
-import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,6 +10,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -21,7 +20,7 @@ import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a large request over HTTP/2 arrive only when it has {@link Room}, on both ports and for all protocols.
+ * Lets a large request over HTTP/2 arrive only when it has a reservation, on both ports and for all protocols.
  *
  * <p>It gets the decoded frames before gRPC or Vert.x. Without room, it keeps the first window of a stream and does not consume it,
  * so flow control stops this stream and no other. A request that arrives completely all the same is passed on, because its wait
@@ -36,13 +35,8 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
     /** Smaller requests need no room, because the number of calls limits their memory. */
     static final int SMALL = 1 << 10;
 
-    private static final int LARGEST_WINDOW = 1 << 20;
-
-    /** Differs from the data of the pings of gRPC and Vert.x. */
-    private static final long PING = 0x726f6f6dL;
-
-    /** What a client can still send after its streams have got a smaller first window. */
-    private static final int CONNECTION_WINDOW = MemoryPlan.ofProcess().scaled(512 << 10);
+    /** The window of a stream that holds the largest usual request. */
+    static final int LARGEST_WINDOW = 2 << 20;
 
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
 
@@ -57,8 +51,10 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
     private final boolean refills;
     private final ReadTurns turns;
     private final StreamLimits limits;
-    private boolean hasBegun;
-    private Runnable afterPing = () -> {};
+    private final Pings pings;
+    private final ReceiveWindow window;
+    private int addedWindow;
+    private int current;
 
     /**
      * Takes the place of the listener of a connection. {@link #turns()} must then precede its handler.
@@ -75,6 +71,8 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
         flow = http2.decoder().flowController();
         key = http2.connection().newKey();
         limits = new StreamLimits(connection, http2, memory);
+        pings = new Pings(connection, http2);
+        window = new ReceiveWindow(refills ? ReceiveWindow.USUAL : 0, System.nanoTime());
         turns = new ReadTurns(connection, limits::slowsDown);
         http2.connection().addListener(new Ends());
         http2.decoder().frameListener(this);
@@ -111,7 +109,8 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
         Http2Stream stream = http2.connection().stream(id);
         if (stream != null) {
             MessageBounds bounds = new MessageBounds(isGrpc(contentType), ArrivingBody.announced(contentLength));
-            stream.setProperty(key, new Arrival(stream, bounds));
+            stream.setProperty(
+                    key, new InboundStream(this, connection, http2, stream, bounds, !refills && !isGrpc(contentType)));
             turns.called();
             limits.called(isGrpc(contentType));
         }
@@ -119,11 +118,19 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
 
     /** A scope that ends when the last byte of a stream has been sent; null if that has happened. */
     public @Nullable Scope scopeOf(int id) {
-        Arrival arrival = find(id);
+        InboundStream arrival = find(id);
         return arrival == null ? null : arrival.scope();
     }
 
-    private @Nullable Arrival find(int id) {
+    int current() {
+        return current;
+    }
+
+    Pings pings() {
+        return pings;
+    }
+
+    @Nullable InboundStream find(int id) {
         Http2Stream stream = http2.connection().stream(id);
         return stream == null ? null : stream.getProperty(key);
     }
@@ -140,9 +147,9 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
             int padding,
             boolean isLast)
             throws Http2Exception {
-        if (refills && !hasBegun) {
-            hasBegun = true;
-            widen(http2.connection().connectionStream(), CONNECTION_WINDOW);
+        current = id;
+        if (refills && addedWindow == 0) {
+            resizeWindow();
         }
         if (find(id) == null) {
             if (isCompressed(headers.get(GRPC_ENCODING))
@@ -151,21 +158,62 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
             }
             begin(id, headers.get(HttpHeaderNames.CONTENT_TYPE), headers.get(HttpHeaderNames.CONTENT_LENGTH));
         }
-        Arrival arrival = isLast ? find(id) : null;
-        if (arrival != null) {
-            arrival.ended(context);
+        InboundStream ending = isLast ? find(id) : null;
+        if (ending != null) {
+            ending.completes(context);
         }
         super.onHeadersRead(context, id, headers, dependency, weight, exclusive, padding, isLast);
+        if (ending != null) {
+            ending.endMessage();
+        }
     }
 
     @Override
     public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean isLast)
             throws Http2Exception {
-        connection.arrivals().received(data.readableBytes());
-        Arrival arrival = find(id);
-        return arrival != null && arrival.keeps(context, data, isLast)
-                ? padding
-                : super.onDataRead(context, id, data, padding, isLast);
+        current = id;
+        int bytes = data.readableBytes();
+        connection.arrivals().received(bytes);
+        InboundStream stream = find(id);
+        if (stream == null) {
+            return super.onDataRead(context, id, data, padding, isLast);
+        }
+        boolean isComplete = stream.bounds.advance(data) || isLast;
+        if (window.received(bytes, System.nanoTime())) {
+            tuneWindows(stream);
+        }
+        if (isComplete) {
+            turns.arrived(!stream.hasLargeMessage() && bytes <= SMALL);
+            stream.completes(context);
+        } else if (stream.keeps(context, data)) {
+            return padding;
+        }
+        stream.passes(bytes);
+        int consumed = super.onDataRead(context, id, data, padding, isLast);
+        if (isComplete) {
+            stream.endMessage();
+        }
+        return consumed;
+    }
+
+    /** A client is pinged until one short round trip shows that it is near. */
+    private void tuneWindows(InboundStream sending) {
+        boolean isDistant = pings.roundTrip() >= ReceiveWindow.DISTANT_NANOS;
+        if (isDistant || pings.roundTrip() == 0) {
+            pings.send();
+        }
+        if (isDistant && sending.bounds.expected() > FIRST_WINDOW / 2) {
+            limits.widenFirstWindow();
+        }
+        resizeWindow();
+    }
+
+    private void resizeWindow() {
+        int wanted = window.bytes(pings.roundTrip(), memory.requests().spareOfEach());
+        if (wanted != addedWindow) {
+            widen(http2.connection().connectionStream(), wanted - addedWindow);
+            addedWindow = wanted;
+        }
     }
 
     /** A smaller first window also shrinks the windows of open streams, and Netty would not refill them. */
@@ -173,8 +221,8 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
     public void onSettingsAckRead(ChannelHandlerContext context) throws Http2Exception {
         if (flow.initialWindowSize() < FIRST_WINDOW) {
             var _ = http2.connection().forEachActiveStream(stream -> {
-                Arrival arrival = stream.getProperty(key);
-                if (arrival != null && arrival.kept == null) {
+                InboundStream arrival = stream.getProperty(key);
+                if (arrival != null && !arrival.waits()) {
                     arrival.openWindow();
                     widen(stream, 0);
                 }
@@ -185,27 +233,16 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
         super.onSettingsAckRead(context);
     }
 
-    /** Runs a task when the client has answered. One at a time. */
-    void ping(Runnable answered) {
-        ChannelHandlerContext context = connection.http2();
-        if (context != null) {
-            afterPing = answered;
-            var _ = http2.encoder().writePing(context, false, PING, context.newPromise());
-            context.flush();
-        }
-    }
-
     @Override
     public void onPingAckRead(ChannelHandlerContext context, long data) throws Http2Exception {
-        if (data == PING) {
-            connection.later(afterPing);
-            afterPing = () -> {};
+        if (data == Pings.DATA) {
+            pings.onAnswer();
         } else {
             super.onPingAckRead(context, data);
         }
     }
 
-    private void widen(Http2Stream stream, int bytes) {
+    void widen(Http2Stream stream, int bytes) {
         try {
             flow.incrementWindowSize(stream, bytes);
         } catch (Http2Exception overflow) {
@@ -213,136 +250,48 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
         }
     }
 
-    /** The receiving side of a stream. */
-    private final class Arrival {
-        private final Http2Stream stream;
-        private final MessageBounds bounds;
-        private @Nullable Scope scope;
+    /** Passes on bytes that were kept. */
+    void deliver(ChannelHandlerContext context, Http2Stream stream, ByteBuf kept) throws Http2Exception {
+        flow.consumeBytes(stream, listener.onDataRead(context, stream.id(), kept, 0, false));
+    }
 
-        /** Owns the room of the current message, if that is large. */
-        private @Nullable Scope message;
-
-        /** Null unless the message waits. */
-        private @Nullable ByteBuf kept;
-
-        private int window;
-        private int lent;
-
-        Arrival(Http2Stream stream, MessageBounds bounds) {
-            this.stream = stream;
-            this.bounds = bounds;
+    /** Keeps the window of the connection open beside bytes that are not consumed, or with a negative number ends that. */
+    void lend(int kept) {
+        if (!refills && kept != 0 && channel.isActive()) { // Netty refills a window when half of it is consumed
+            widen(http2.connection().connectionStream(), 2 * kept);
         }
+    }
 
-        Scope scope() {
-            if (scope == null) {
-                scope = connection.scope().child();
-            }
-            return scope;
+    /** A stream has kept more bytes. */
+    void delayed() {
+        limits.lower(false, true);
+        if (limits.lacksFirstWindows()) {
+            turns.end();
         }
+    }
 
-        boolean keeps(ChannelHandlerContext context, ByteBuf data, boolean isLast) throws Http2Exception {
-            if (bounds.advance(data) || isLast) {
-                turns.arrived(message == null && data.readableBytes() <= SMALL);
-                ended(context);
-                return false;
-            }
-            if (message == null && bounds.expected() > SMALL && stream.state().localSideOpen()) {
-                reserve(context);
-            }
-            if (kept != null && !scope().takeBytes(memory.requests(), data.readableBytes())) {
-                passOn(context);
-                openWindow();
-            }
-            if (kept == null) {
-                return false;
-            }
-            kept.writeBytes(data, data.readerIndex(), data.readableBytes());
-            if (!refills && 2 * kept.readableBytes() > lent) { // Netty refills a window when half of it is consumed
-                widen(http2.connection().connectionStream(), 2 * kept.readableBytes() - lent);
-                lent = 2 * kept.readableBytes();
-            }
-            limits.lower(false, memory.requests().used() > memory.requests().limit() / 4);
-            if (limits.lacksFirstWindows()) {
-                turns.end();
-            }
-            return true;
-        }
-
-        private void reserve(ChannelHandlerContext context) {
-            Scope own = scope().child();
-            message = own;
-            Scope delay = connection.arrivals().reserve(memory.room(), own, bounds.expected());
-            if (delay.hasEnded()) {
-                openWindow();
-                return;
-            }
-            kept = Unpooled.buffer();
-            delay.onEnd(() -> {
-                if (!own.hasEnded() && stream.state().remoteSideOpen() && !stream.isResetSent()) {
-                    resume(context);
-                }
-            });
-        }
-
-        private void resume(ChannelHandlerContext context) {
+    /** Ends a stream and drops its unsent bytes. For its call, this looks as if the client had canceled it. */
+    public void reset(int id, Http2Error reason) {
+        ChannelHandlerContext context = connection.http2();
+        if (context != null && find(id) != null) {
             try {
-                openWindow();
-                passOn(context);
+                listener.onRstStreamRead(context, id, Http2Error.CANCEL.code());
+                var _ = http2.resetStream(context, id, reason.code(), context.newPromise());
+                Http2Stream stream = http2.connection().stream(id);
+                if (stream != null) {
+                    stream.close(); // Netty would wait until the socket has taken the frame
+                }
             } catch (Http2Exception failure) {
                 http2.onError(context, false, failure);
             }
             channel.flush();
-        }
-
-        /** Lets the rest of a large message come in one round trip. */
-        void openWindow() {
-            int wanted = Math.clamp(2 * bounds.expected(), 2 * FIRST_WINDOW, LARGEST_WINDOW);
-            if (message != null && wanted > window && bounds.missing() > flow.windowSize(stream)) {
-                widen(stream, wanted - window);
-                window = wanted;
-            }
-        }
-
-        void ended(ChannelHandlerContext context) throws Http2Exception {
-
-            if (message != null) {
-                message.end();
-                message = null;
-                passOn(context);
-            }
-        }
-
-        private void passOn(ChannelHandlerContext context) throws Http2Exception {
-            ByteBuf first = kept;
-            if (first != null) {
-                kept = null;
-                if (refills) { // otherwise they stand for the window that the connection has borrowed
-                    scope().giveBack(memory.requests(), first.readableBytes());
-                }
-                flow.consumeBytes(stream, listener.onDataRead(context, stream.id(), first, 0, false));
-            }
-        }
-
-        void closed() {
-
-            kept = null;
-            Scope own = scope;
-            if (own != null) {
-                connection.later(() -> {
-                    own.end();
-                    if (lent > 0 && channel.isActive()) {
-                        widen(http2.connection().connectionStream(), -lent);
-                        channel.flush();
-                    }
-                });
-            }
         }
     }
 
     private final class Ends extends Http2ConnectionAdapter {
         @Override
         public void onStreamClosed(Http2Stream stream) {
-            Arrival arrival = stream.removeProperty(key);
+            InboundStream arrival = stream.removeProperty(key);
             if (arrival != null) {
                 arrival.closed();
             }

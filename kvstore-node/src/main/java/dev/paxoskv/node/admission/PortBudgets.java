@@ -1,6 +1,7 @@
 package dev.paxoskv.node.admission;
 
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import java.util.EnumMap;
@@ -133,7 +134,8 @@ public final class PortBudgets {
         gauges.accept("watch_connections", watchConnections);
         calls.forEach((kind, budget) -> gauges.accept(kind.limit().label(), budget));
         gauges.accept("lasting_calls", lastingOfNode);
-        gauges.accept("request_bytes", memory.requests());
-        metrics.budget(port, "unread_bytes", memory.answers()::bytes, memory.answers()::limit);
+        Ledger answers = memory.answers().ledger();
+        metrics.budget(port, Limit.REQUEST_BYTES.label(), memory.requests()::used, memory.requests()::capacity);
+        metrics.budget(port, Limit.UNREAD_BYTES.label(), answers::used, answers::capacity);
     }
 }

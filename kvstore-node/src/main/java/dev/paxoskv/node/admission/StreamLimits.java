@@ -28,6 +28,7 @@ final class StreamLimits {
     private boolean hasFewStreams;
     private boolean obeys;
     private boolean hasSmallWindow;
+    private int firstWindow = Http2Intake.FIRST_WINDOW;
     private long lastLowered;
 
     StreamLimits(ClientConnection connection, Http2ConnectionHandler http2, MemoryLimits memory) {
@@ -55,12 +56,15 @@ final class StreamLimits {
         if (budgets == null) {
             return false;
         }
-        Room room = memory.room();
+
         boolean lacksCalls = connection.calls(CallKind.SHORT).used() >= BUSY_CALLS && budgets.isCrowded();
-        boolean lacksBytes = room.used() > room.limit() * 3 / 2 && room.isUsedBy(connection);
+        Ledger requests = memory.requests();
+        boolean lacksBytes = requests.isHeldBy(connection) && !requests.admits(connection, Http2Intake.FIRST_WINDOW);
         lower(lacksCalls && queuesCalls, lacksBytes);
-        return (lacksBytes || lacksFirstWindows() || (lacksCalls && !obeys && !drains(budgets)))
-                && !memory.answers().room().isUsedBy(connection);
+        boolean overdraws =
+                lacksBytes && requests.free() < 0 && !connection.arrivals().haveRoom();
+        return (overdraws || lacksFirstWindows() || (lacksCalls && !obeys && !drains(budgets)))
+                && !memory.answers().ledger().isHeldBy(connection);
     }
 
     /** Clients of gRPC queue the calls above the limit. Some others, such as that of the JDK, fail them. */
@@ -70,8 +74,21 @@ final class StreamLimits {
 
     /** Whether more first windows of this connection would only use memory that is scarce. */
     boolean lacksFirstWindows() {
-        return memory.requests().used() > memory.requests().limit() / 3
-                && connection.arrivals().onlyWait();
+        return connection.arrivals().areWaiting()
+                && !connection.arrivals().haveRoom()
+                && memory.requests().lacksSpare();
+    }
+
+    /** Lets a distant client send whole requests without a further round trip, until memory is scarce. */
+    void widenFirstWindow() {
+        if (!hasSmallWindow && firstWindow != Http2Intake.LARGEST_WINDOW) {
+            announceWindow(Http2Intake.LARGEST_WINDOW);
+        }
+    }
+
+    private void announceWindow(int bytes) {
+        firstWindow = bytes;
+        announce(new Http2Settings().initialWindowSize(bytes));
     }
 
     private boolean drains(PortBudgets budgets) {
@@ -133,7 +150,7 @@ final class StreamLimits {
         }
         if (smallWindow != hasSmallWindow) {
             hasSmallWindow = smallWindow;
-            announce(new Http2Settings().initialWindowSize(smallWindow ? Http2Intake.SMALL : Http2Intake.FIRST_WINDOW));
+            announceWindow(smallWindow ? Http2Intake.SMALL : Http2Intake.FIRST_WINDOW);
         }
     }
 

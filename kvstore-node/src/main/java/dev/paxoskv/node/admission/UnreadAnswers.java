@@ -4,18 +4,16 @@ import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory of answers that clients have not read yet, over all connections of a port. Work waits for a {@link Room} that
- * has a third of the limit. The rest is for answers that are larger than expected.
- *
- * <p>While somebody waits, and beyond half of the limit, connections are closed whose client has stopped reading. Any thread.
+ * Counts the answers that clients have not read yet in the {@link Ledger} of a port, and takes their memory back from clients that
+ * have stopped reading, when it is needed. Any thread.
  */
 public final class UnreadAnswers {
     /** Smaller answers are not counted as long as the number of calls and connections limits their memory. */
@@ -29,16 +27,14 @@ public final class UnreadAnswers {
     /** Less than this can be pings and other small messages. */
     private static final long PROGRESS_BYTES = 16 << 10;
 
-    private final long limit;
     private final LongSupplier clock;
-    private final Room room;
+    private final Ledger ledger;
     private final Set<Answer> answers = new HashSet<>();
-    private long bytes;
     private boolean isWatching;
 
     /** The limit for a port of this node. */
     public UnreadAnswers() {
-        this(MemoryPlan.ofProcess().unreadAnswerBytes(), System::nanoTime);
+        this(MemoryPlan.ofProcess()::unreadAnswerBytes, System::nanoTime);
     }
 
     /**
@@ -46,10 +42,9 @@ public final class UnreadAnswers {
      *
      * @param clock the time in nanoseconds
      */
-    public UnreadAnswers(long limit, LongSupplier clock) {
-        this.limit = limit;
+    public UnreadAnswers(LongSupplier limit, LongSupplier clock) {
         this.clock = clock;
-        room = new Room(() -> limit / 3, Math::max);
+        ledger = new Ledger(limit, () -> limit.getAsLong() / 4, clock);
     }
 
     /** Whether an answer has to be counted. */
@@ -57,35 +52,24 @@ public final class UnreadAnswers {
         return size > SMALL;
     }
 
-    /**
-     * Counts an answer that is about to be sent. Up to half of the limit, one of any size is accepted.
-     *
-     * @param owner the call or the connection
-     * @return a child of the owner, to end when the client has read the answer; null if it is rejected or the owner has ended
-     */
-    public @Nullable Scope add(ClientConnection connection, Scope owner, long size) {
-        if (owner.hasEnded()) {
-            return null;
-        }
-        Answer answer = new Answer(connection, size, clock.getAsLong());
-        if (!add(answer)) {
-            connection.rejected(Limit.UNREAD_BYTES);
-            return null;
-        }
+    /** See {@link CallMemory#countUnread}. */
+    @Nullable Scope add(CallMemory call, Scope owner, long size) {
         Scope unread = owner.child();
-        room.add(connection, unread, size);
-        unread.onEnd(() -> remove(answer)); // runs first, so that work which gets the room finds the bytes free
+        if (!call.answer.charge(unread).set(size)) {
+            if (unread.end()) {
+                call.connection.rejected(Limit.UNREAD_BYTES);
+            }
+            return null;
+        }
+        Answer answer = new Answer(call, clock.getAsLong());
+        add(answer);
+        unread.onEnd(() -> remove(answer));
         return unread;
     }
 
-    private synchronized boolean add(Answer answer) {
-        if (bytes + Math.min(answer.size, limit / 2) > limit) {
-            return false;
-        }
+    private synchronized void add(Answer answer) {
         answers.add(answer);
-        bytes += answer.size;
         watch();
-        return true;
     }
 
     private void watch() {
@@ -96,66 +80,69 @@ public final class UnreadAnswers {
         }
     }
 
-    /** Closes without the lock, because the end of a connection releases its answers, which have locks of their own. */
+    /**
+     * Ends a stalled stream if anybody waits. A whole connection is closed only for the sake of others, or after the longer time.
+     * Runs without the lock, because the end of a call releases its answers, which have locks of their own.
+     */
     void closeStalled() {
-        for (ClientConnection connection : stalled()) {
-            if (room.isNeededFrom(connection) || bytes() > limit / 2) {
+        long now = clock.getAsLong();
+        Set<Object> ended = new HashSet<>();
+        for (Answer answer : stalled(now)) {
+            ClientConnection connection = answer.call.connection;
+            Runnable abort = answer.call.abort;
+            boolean isNeeded = (abort != null || answer.isOverdue(now))
+                    ? ledger.waits().waiting() > 0
+                    : ledger.isWantedByOthers(connection);
+            if ((isNeeded || ledger.lacksSpare()) && ended.add(abort == null ? connection : answer.call)) {
                 connection.rejected(Limit.UNREAD_BYTES);
                 connection.refused(Limit.UNREAD_BYTES.cause());
-                connection.close();
+                if (abort == null) {
+                    connection.close();
+                } else {
+                    connection.later(abort);
+                }
             }
         }
     }
 
-    private synchronized Set<ClientConnection> stalled() {
+    private synchronized List<Answer> stalled(long now) {
         isWatching = false;
         watch();
-        long now = clock.getAsLong();
-        return answers.stream()
-                .filter(answer -> answer.isStalled(now))
-                .map(answer -> answer.connection)
-                .collect(Collectors.toSet());
+        return answers.stream().filter(answer -> answer.isStalled(now)).toList();
     }
 
-    long limit() {
-        return limit;
-    }
-
-    public Room room() {
-        return room;
-    }
-
-    /** The memory of the answers that wait. */
-    public synchronized long bytes() {
-        return bytes;
+    public Ledger ledger() {
+        return ledger;
     }
 
     private synchronized void remove(Answer answer) {
         answers.remove(answer);
-        bytes -= answer.size;
     }
 
     private static final class Answer {
-        private final ClientConnection connection;
-        private final long size;
+        private final CallMemory call;
         private final long since;
         private long sent;
         private long lastProgress;
 
-        private Answer(ClientConnection connection, long size, long now) {
-            this.connection = connection;
-            this.size = size;
+        private Answer(CallMemory call, long now) {
+            this.call = call;
             since = now;
             lastProgress = now;
-            sent = connection.sentBytes();
+            sent = call.connection.sentBytes();
+        }
+
+        boolean isOverdue(long now) {
+            return now - since >= LONGEST_NANOS;
         }
 
         boolean isStalled(long now) {
+            ClientConnection connection = call.connection;
             if (connection.sentBytes() - sent >= PROGRESS_BYTES) {
                 sent = connection.sentBytes();
                 lastProgress = now;
             }
-            return now - lastProgress >= PATIENCE_NANOS || now - since >= LONGEST_NANOS;
+            return now - lastProgress >= PATIENCE_NANOS || isOverdue(now);
         }
     }
 }

@@ -16,16 +16,16 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
     /** The approximate memory for the objects around the bytes of a message. */
     private static final int OBJECT_BYTES = 512;
 
-    private final UnreadAnswers answers;
+    private final MemoryLimits memory;
 
-    private UnreadBytes(UnreadAnswers answers) {
-        this.answers = answers;
+    private UnreadBytes(MemoryLimits memory) {
+        this.memory = memory;
     }
 
     /** Counts the bytes that are written to a connection from now on, unless they are counted already. */
-    public static void count(Channel connection, UnreadAnswers answers) {
+    public static void count(Channel connection, MemoryLimits memory) {
         if (connection.pipeline().get(UnreadBytes.class) == null) {
-            connection.pipeline().addFirst(new UnreadBytes(answers)); // next to the socket
+            connection.pipeline().addFirst(new UnreadBytes(memory)); // next to the socket
         }
     }
 
@@ -36,7 +36,9 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
             return;
         }
         ClientConnection connection = ClientConnection.of(context.channel());
-        Scope answer = answers.add(connection, connection.scope(), OBJECT_BYTES + bytes.readableBytes());
+        Scope answer = connection
+                .callOf(ClientConnection.NO_STREAM, memory)
+                .countUnread(connection.scope(), OBJECT_BYTES + bytes.readableBytes());
         if (answer == null) {
             ReferenceCountUtil.release(message);
             promise.tryFailure(new IllegalStateException("too many answers wait for their clients"));

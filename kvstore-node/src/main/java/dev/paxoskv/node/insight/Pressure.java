@@ -4,7 +4,9 @@ import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -12,20 +14,57 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a member has rejected or throttled in the last minute. Only members see it, because it names the classes of all tenants.
  *
  * @param limits the cause of each limit by its name, since the member that asks may have a version without that limit
  * @param classes the limits of each throttled class in words, by its name
+ * @param shortages the memory that clients have waited for; null from a member of 0.3.0
  */
-public record Pressure(Map<String, String> limits, Map<String, String> classes) {
-    public static final Pressure NONE = new Pressure(Map.of(), Map.of());
+public record Pressure(
+        Map<String, String> limits,
+        Map<String, String> classes,
+        @Nullable List<Shortage> shortages) {
+    public static final Pressure NONE = new Pressure(Map.of(), Map.of(), List.of());
 
     /** On a busy node, a class also waits a little while it is below its limit. */
     private static final long NOTICED_WAIT_MILLIS = 1000;
 
-    public static Pressure of(List<Limit> rejecting, List<RequestClass> classes, List<FlowLoad> flows) {
+    private static final double MIB = 1 << 20;
+
+    /**
+     * Memory of a port for which clients have waited.
+     *
+     * @param of "requests" or "answers"
+     * @param holder the address of the client that held the most
+     */
+    public record Shortage(String of, String holder, long heldBytes, long limitBytes) {
+        private Alarm notice(String member, boolean namesClient) {
+            return Alarm.warning(
+                    "memory_wait",
+                    String.format(
+                            Locale.ROOT,
+                            "In the last minute, %s waited a second or longer for memory on %s. %s held the most: %.1f of %.1f MiB.",
+                            of,
+                            member,
+                            namesClient ? "The client at " + holder : "One client",
+                            heldBytes / MIB,
+                            limitBytes / MIB),
+                    "Check that client and its link, let it read large ranges in pages, or give the members more memory.");
+        }
+    }
+
+    /** One notice for each shortage. Only administrators may know the addresses of clients. */
+    public static Stream<Alarm> waits(List<ClusterStatus.Reported> members, boolean namesClients) {
+        return members.stream()
+                .flatMap(each -> Objects.requireNonNullElse(each.pressure().shortages(), List.<Shortage>of()).stream()
+                        .map(shortage -> shortage.notice(each.member().name(), namesClients)));
+    }
+
+    public static Pressure of(
+            List<Limit> rejecting, List<RequestClass> classes, List<FlowLoad> flows, List<Shortage> shortages) {
         Set<String> held = flows.stream()
                 .filter(flow -> flow.waiting() + flow.rejected() > 0 || flow.waitedMillis() >= NOTICED_WAIT_MILLIS)
                 .map(FlowLoad::trafficClass)
@@ -35,7 +74,8 @@ public record Pressure(Map<String, String> limits, Map<String, String> classes) 
                 classes.stream()
                         .filter(rule ->
                                 held.contains(rule.name()) && !limitsOf(rule).isEmpty())
-                        .collect(Collectors.toMap(RequestClass::name, Pressure::limitsOf)));
+                        .collect(Collectors.toMap(RequestClass::name, Pressure::limitsOf)),
+                shortages);
     }
 
     private static String limitsOf(RequestClass rule) {

@@ -255,8 +255,11 @@ public final class MemoryPlan {
     }
 
     private long fixedBytes(long cacheBytes) {
-        long response = Math.max(readBytes(), (long) JSON_COPIES * jsonBytes());
-        return PROCESS_BYTES + cacheBytes + QUEUES * QUEUE_COPIES * queueBytes() + response;
+        return PROCESS_BYTES + cacheBytes + QUEUES * QUEUE_COPIES * queueBytes() + responseBytes();
+    }
+
+    private long responseBytes() {
+        return Math.max(readBytes(), (long) JSON_COPIES * jsonBytes());
     }
 
     /** The heap that is needed now if the data keeps its size and each other part reaches its limit. */
@@ -301,9 +304,12 @@ public final class MemoryPlan {
         return Math.min(heap / 8, Math.max(least, (direct - bufferBytes()) / NETWORK_SHARES));
     }
 
-    /** The limit for the answers that the clients of one port have not read. */
+    /**
+     * The current limit for the answers that the clients of one port have not read. The HTTP port keeps them on the heap, in arrays
+     * of up to twice their size.
+     */
     public long unreadAnswerBytes() {
-        return 2 * networkShare();
+        return Math.min(2 * networkShare(), (Math.max(LEAST_SHARED_BYTES, restBytes()) + responseBytes()) / 2);
     }
 
     /** The limit for the first messages that are arriving at the peer port. */

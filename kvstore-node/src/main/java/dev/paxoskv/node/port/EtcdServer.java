@@ -23,7 +23,6 @@ import dev.paxoskv.node.port.grpc.LeaderRequirement;
 import dev.paxoskv.node.port.grpc.MalformedMessages;
 import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.replica.NodeStatus;
-import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
@@ -258,6 +257,7 @@ public final class EtcdServer {
             PortBudgets budgets = new PortBudgets(
                     limits.connections(), limits.calls(), limits.lastingCallsOfConnection(), limits.memory());
             budgets.report(its.metrics::budget, "grpc");
+            its.services.memory().add("grpc", limits.memory());
             CallLimits callLimits = new CallLimits(budgets, its.tls);
             LeaderRequirement leader =
                     new LeaderRequirement(() -> !its.services.status().leader().equals(Ballot.ZERO), workers);
@@ -307,10 +307,9 @@ public final class EtcdServer {
 
         private static HttpLimits metricsLimits() {
             MemoryLimits memory = new MemoryLimits(
-                    new Budget(METRICS_BYTES),
+                    () -> METRICS_BYTES,
                     MemoryLimits.ARRIVAL,
-                    new UnreadAnswers(METRICS_BYTES, System::nanoTime),
-                    0);
+                    new UnreadAnswers(() -> METRICS_BYTES, System::nanoTime));
             return new HttpLimits(
                     new PortBudgets(METRICS_CONNECTIONS, METRICS_CONNECTIONS, 0, memory), METRICS_STREAMS, 0);
         }

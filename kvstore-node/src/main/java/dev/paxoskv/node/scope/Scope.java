@@ -36,13 +36,12 @@ public final class Scope {
     private static final class Share {
         final Budget budget;
         final @Nullable Share next;
-        final boolean isLate;
+
         long amount;
 
         Share(Budget budget, @Nullable Share next) {
             this.budget = budget;
             this.next = next;
-            isLate = budget.isCrowded();
         }
     }
 
@@ -106,40 +105,6 @@ public final class Scope {
             share.amount += amount;
             return true;
         }
-    }
-
-    /**
-     * Like {@link #take}, but only within the {@linkplain Budget#shareOfConnection share} of the whole tree. A scope that begins
-     * while the budget is crowded gets only the last eighth's share. Otherwise, new requests would keep displacing those that
-     * have almost arrived, and none would arrive completely.
-     */
-    public boolean takeBytes(Budget budget, long amount) {
-        long limit = budget.limit();
-        long left = limit - budget.used();
-        synchronized (lock) {
-            Share own = shareOf(budget);
-            boolean yields = budget.isCrowded() && (own == null || own.isLate);
-            long share = Budget.shareOfConnection(limit, yields ? Math.min(left, limit / 8) : left, amount);
-            if (share != Long.MAX_VALUE && root().held(budget) + amount > share) {
-                budget.refused();
-                return false;
-            }
-            return take(budget, amount);
-        }
-    }
-
-    /** The scope of the connection. */
-    public Scope root() {
-        return parent == null ? this : parent.root();
-    }
-
-    private long held(Budget budget) {
-        Share own = shareOf(budget);
-        long held = own == null ? 0 : own.amount;
-        for (Scope child = newestChild; child != null; child = child.older) {
-            held += child.held(budget);
-        }
-        return held;
     }
 
     /** Gives back early, but never more than this scope holds. */

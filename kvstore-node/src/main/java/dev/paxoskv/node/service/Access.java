@@ -31,7 +31,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.LongPredicate;
 
 /**
  * How services reach the store: with the rights of a request, in its turn, and on the right thread. What it waits for is
@@ -286,7 +286,7 @@ final class Access {
                                 ReadTurn.Kind.KEY,
                                 OptionalLong.of(0),
                                 request.queue(),
-                                () -> readFrom(view, request, reader))
+                                _ -> readFrom(view, request, reader))
                         .take());
     }
 
@@ -304,11 +304,11 @@ final class Access {
                         ReadTurn.Kind.KEYS,
                         keys,
                         reads.forTurns(),
-                        () -> readFrom(view, request, reader))
+                        _ -> readFrom(view, request, reader))
                 .take();
     }
 
-    <T> CompletableFuture<T> part(RequestContext request, ReadTurn.Kind kind, Supplier<T> read) {
+    <T> CompletableFuture<T> part(RequestContext request, ReadTurn.Kind kind, Function<LongPredicate, T> read) {
         return new ReadTurn<>(turns, request, kind, OptionalLong.empty(), reads.forTurns(), read).take();
     }
 

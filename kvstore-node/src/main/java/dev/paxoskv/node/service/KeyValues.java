@@ -216,7 +216,11 @@ public final class KeyValues {
             view.authorization().requireRead(FIRST_KEY, null); // before the hold, which only the parts can close
             ReadView.Hold hold = view.hold();
             VersionCursor cursor = view.cursor(FIRST_KEY, null);
-            return new Parts<>(access, request, () -> Optional.of(someKeys(request, cursor)), hold::close);
+            return new Parts<>(
+                    access,
+                    request,
+                    Parts.Source.ofSize(PART_BYTES, () -> Optional.of(someKeys(request, cursor))),
+                    hold::close);
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.admission.CallMemory;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeAdmin;
@@ -105,7 +106,7 @@ public final class Maintenance {
                     handle.header().genesis().cluster(),
                     handle.header().revision(),
                     new Parts<>(
-                            access, request.withoutClass(), () -> Optional.ofNullable(stream.next()), handle::close));
+                            access, request.withoutClass(), Parts.Source.ofSize(CallMemory.LARGEST_PART, () -> Optional.ofNullable(stream.next())), handle::close));
         });
     }
 

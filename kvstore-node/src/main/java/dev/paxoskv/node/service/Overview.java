@@ -158,6 +158,7 @@ public final class Overview {
                                                         System.currentTimeMillis(),
                                                         rights.isAdministrator()),
                                                 Pressure.notices(status.members(), knowsClass),
+                                                Pressure.waits(status.members(), rights.isAdministrator()),
                                                 status.notices().stream())
                                         .flatMap(notices -> notices)
                                         .toList(),
@@ -391,7 +392,8 @@ public final class Overview {
                 Pressure.of(
                         access.turns().rejections().recent(),
                         classes().all(),
-                        access.meter().flows()));
+                        access.meter().flows(),
+                        access.turns().memory().shortages()));
     }
 
     /** Decides with the users that this member knows, because those of the member that asks may be old. */

@@ -3,6 +3,7 @@ package dev.paxoskv.node.service;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -14,19 +15,33 @@ import java.util.function.Supplier;
 public final class Parts<T> implements AutoCloseable {
     private final Access access;
     private final RequestContext request;
-    private final Supplier<Optional<T>> source;
+    private final Source<T> source;
     private final Runnable release;
     private volatile boolean begun;
-    private boolean reading;
+    private int readers;
     private boolean closed;
+
+    /** Makes the parts. */
+    interface Source<T> {
+        /**
+         * Returns the next part, and nothing after the last one.
+         *
+         * @param reserve reserves memory for the part. After false, the result is ignored, and the same part is asked for again
+         */
+        Optional<T> next(LongPredicate reserve);
+
+        /** For parts of about one size, which cannot be read again. */
+        static <T> Source<T> ofSize(long bytes, Supplier<Optional<T>> parts) {
+            return reserve -> reserve.test(bytes) ? parts.get() : Optional.empty();
+        }
+    }
 
     /**
      * Creates an answer.
      *
-     * @param source returns the next part, and nothing after the last one
      * @param release frees the state; runs once, and never at the same time as the source
      */
-    Parts(Access access, RequestContext request, Supplier<Optional<T>> source, Runnable release) {
+    Parts(Access access, RequestContext request, Source<T> source, Runnable release) {
         this.access = access;
         this.request = request;
         this.source = source;
@@ -38,23 +53,22 @@ public final class Parts<T> implements AutoCloseable {
     public CompletableFuture<Optional<T>> next() {
         boolean admitted = begun;
         begun = true;
-        request.releaseAnswer();
         return access.part(request, admitted ? ReadTurn.Kind.NEXT_PART : ReadTurn.Kind.FIRST_PART, this::read);
     }
 
-    private Optional<T> read() {
+    private Optional<T> read(LongPredicate reserve) {
         synchronized (this) {
             if (closed) {
                 throw new CancellationException();
             }
-            reading = true;
+            readers++; // the read after a wait can begin before the one that had no room has returned
         }
         try {
-            return source.get();
+            return source.next(reserve);
         } finally {
             synchronized (this) {
-                reading = false;
-                if (closed) {
+                readers--;
+                if (closed && readers == 0) {
                     release.run();
                 }
             }
@@ -63,7 +77,7 @@ public final class Parts<T> implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        if (!closed && !reading) {
+        if (!closed && readers == 0) {
             release.run();
         }
         closed = true;

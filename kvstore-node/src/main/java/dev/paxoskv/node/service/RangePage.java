@@ -29,6 +29,15 @@ public final class RangePage {
         left = range.limit() > 0 ? range.limit() : Long.MAX_VALUE;
     }
 
+    /** Returns a page that continues at the same key, and does not move this one. */
+    RangePage copy() {
+        RangePage copy = new RangePage(request, view, range);
+        copy.next = next;
+        copy.left = left;
+        copy.more = more;
+        return copy;
+    }
+
     /** The revision that is read. */
     public long revision() {
         return range.revision() == 0 ? view.revision() : range.revision();
@@ -47,9 +56,14 @@ public final class RangePage {
 
     /** Reads some more keys. */
     public List<KeyValue> next() {
+        return next(Long.MAX_VALUE);
+    }
+
+    List<KeyValue> next(long mostKeys) {
+        long keys = Math.min(left, mostKeys);
         Range some = range.keysOnly()
-                ? rest().withLimit(Math.min(left, KEYS_AT_ONCE)).withKeysOnly()
-                : rest().withLimit(Math.min(left, ENTRIES_AT_ONCE));
+                ? rest().withLimit(Math.min(keys, KEYS_AT_ONCE)).withKeysOnly()
+                : rest().withLimit(Math.min(keys, ENTRIES_AT_ONCE));
         RangeReply reply = StoreException.unlessFailed(Meter.sent(request, view.page(some)), RangeReply.class);
         if (!reply.kvs().isEmpty()) {
             next = Keys.successor(reply.kvs().getLast().key());

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.admission.CallMemory;
+import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.KeyValues.RangePart;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -10,48 +12,66 @@ import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /** Reads a range a few keys at a time, so that memory use does not depend on the size of the values. */
 final class RangeParts {
-    /** A part that has reached this size takes no more keys. */
-    private static final int ENOUGH_BYTES = 1 << 20;
-
+    private final RequestContext request;
     private final ReadView view;
     private final ReadView.Hold hold;
     private final Range range;
-    private final RangePage page;
+    private RangePage page;
     private long sent;
     private boolean over;
 
     RangeParts(RequestContext request, ReadView view, Range range) {
+        this.request = request;
         this.view = view;
         this.range = range;
         page = new RangePage(request, view, range);
         hold = view.hold();
     }
 
-    Optional<RangePart> next() {
+    /** See {@link Parts.Source#next}. */
+    Optional<RangePart> next(LongPredicate reserve) {
         if (over) {
             return Optional.empty();
         }
-        over = range.countOnly();
-        RangeReply reply = over ? StoreException.unlessFailed(view.range(range), RangeReply.class) : entries();
-        return Optional.of(new RangePart(reply, over));
+        if (range.countOnly()) {
+            over = true;
+            return Optional.of(new RangePart(StoreException.unlessFailed(view.range(range), RangeReply.class), true));
+        }
+        RangePage rest = page.copy();
+        List<KeyValue> entries = new ArrayList<>();
+        if (!reserve.test(read(rest, entries))) {
+            return Optional.empty();
+        }
+        page = rest;
+        over = !page.hasNext();
+        return Optional.of(new RangePart(reply(entries), over));
     }
 
-    private RangeReply entries() {
-        List<KeyValue> entries = new ArrayList<>();
+    /** Returns the size of the part. Whether an answer is sorted must not depend on the free memory. */
+    private long read(RangePage from, List<KeyValue> entries) {
+        long enough = maySort() ? CallMemory.LARGEST_PART : request.partBytes();
         long bytes = 0;
-        while (page.hasNext() && bytes < ENOUGH_BYTES) {
-            for (KeyValue entry : page.next()) {
+        while (from.hasNext() && bytes < enough) {
+            long keysThatFit = bytes == 0 ? 1 : Math.ceilDiv((enough - bytes) * entries.size(), bytes);
+            for (KeyValue entry : maySort() ? from.next() : from.next(keysThatFit)) {
                 bytes += entry.key().length + entry.value().length;
                 entries.add(entry);
             }
         }
-        over = !page.hasNext();
-        // only a single part can have another order, because each part continues after the last key of the previous one
-        boolean sorts = over && sent == 0 && range.sortTarget() != SortTarget.KEY;
-        if (sorts && view.range(range) instanceof RangeReply sorted) {
+        return bytes + Cost.KEY * entries.size();
+    }
+
+    /** Only a single part can have another order, because each part continues after the last key of the previous one. */
+    private boolean maySort() {
+        return sent == 0 && range.sortTarget() != SortTarget.KEY;
+    }
+
+    private RangeReply reply(List<KeyValue> entries) {
+        if (over && maySort() && view.range(range) instanceof RangeReply sorted) {
             return sorted;
         }
         sent += entries.size();

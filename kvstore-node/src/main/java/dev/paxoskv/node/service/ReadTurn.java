@@ -1,6 +1,5 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.admission.Room;
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
@@ -12,24 +11,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A read of a state that is ready. It is skipped if its client has given up by then.
  *
  * <p>Only the read tells the size of its answer. If that has no room, it is dropped, and read again in a second turn when it has.
- * So small answers never wait for large ones. The parts of a stream cannot be read again, and reserve their room first.
+ * So small answers never wait for large ones. A stream keeps its room from one part to the next.
  */
 final class ReadTurn<T> extends Turn implements Runnable {
-    private static final long PART_BYTES = 1 << 20;
 
     private final Kind kind;
     private final Executor thread;
-    private final Supplier<T> read;
+    private final Function<LongPredicate, T> read;
     private final boolean isTimed;
     private final boolean hasRoom;
     private final CompletableFuture<T> answer;
+    private boolean awaitsRoom;
 
     enum Kind {
         KEY,
@@ -39,8 +39,19 @@ final class ReadTurn<T> extends Turn implements Runnable {
         NEXT_PART
     }
 
-    /** @param keys how many it examines; if that is unknown, the client is charged for the time */
-    ReadTurn(Turns turns, RequestContext request, Kind kind, OptionalLong keys, Executor thread, Supplier<T> read) {
+    /**
+     * Creates the first turn.
+     *
+     * @param keys how many it examines; if that is unknown, the client is charged for the time
+     * @param read gets the means to reserve room, which only the parts of a stream use themselves
+     */
+    ReadTurn(
+            Turns turns,
+            RequestContext request,
+            Kind kind,
+            OptionalLong keys,
+            Executor thread,
+            Function<LongPredicate, T> read) {
         super(
                 turns,
                 kind == Kind.KEY ? Work.READS : Work.LISTS,
@@ -57,18 +68,14 @@ final class ReadTurn<T> extends Turn implements Runnable {
 
     /** The second turn. A class with limits has paid for a dropped answer, and must not hold room while it waits for them. */
     private ReadTurn(ReadTurn<T> first) {
-        super(
-                first.turns,
-                first.work,
-                first.request,
-                first.isLimited() && !first.isPart() ? null : first.rule,
-                Cost.KEY);
+        super(first.turns, first.work, first.request, first.isLimited() ? null : first.rule, Cost.KEY);
         kind = first.kind;
         thread = first.thread;
         read = first.read;
         isTimed = first.isTimed;
         answer = first.answer;
         hasRoom = true;
+        isHeld = true;
     }
 
     CompletableFuture<T> take() {
@@ -102,12 +109,14 @@ final class ReadTurn<T> extends Turn implements Runnable {
         long bytes = 0;
         try {
             request.requireClient();
-            if (!isPart() || findsRoomForPart()) {
-                T result = read.get();
-                bytes = request.sentBytes() - before;
-                if (isPart() || findsRoomFor(result)) {
-                    answer.complete(result);
-                }
+            Runnable unsent = request.markSent();
+            LongPredicate reserve = size -> reserve(size, unsent);
+            T result = read.apply(reserve);
+            bytes = Math.max(0, request.sentBytes() - before);
+            if (isPart()
+                    ? !awaitsRoom
+                    : reserve.test(result instanceof byte[] encoded ? encoded.length : request.answerBytes())) {
+                answer.complete(result);
             }
         } catch (RuntimeException | Error failure) {
             answer.completeExceptionally(
@@ -117,30 +126,15 @@ final class ReadTurn<T> extends Turn implements Runnable {
         }
     }
 
-    /** Most streams have only one small part. */
-    private boolean findsRoomForPart() {
-        return hasRoom
-                || (kind == Kind.FIRST_PART && request.reserveAnswer(Room.LITTLE, () -> {}))
-                || reserve(PART_BYTES);
-    }
-
-    private boolean findsRoomFor(T result) {
-        return hasRoom || reserve(result instanceof byte[] encoded ? encoded.length : request.answerBytes());
-    }
-
-    private boolean reserve(long bytes) {
-        if (request.reserveAnswer(bytes, this::repeat)) {
-            return true;
+    private boolean reserve(long bytes, Runnable unsent) {
+        awaitsRoom = !request.reserveAnswer(bytes, () -> {
+            unsent.run();
+            var _ = new ReadTurn<>(this).take();
+        });
+        if (awaitsRoom) {
+            holdRequest(request.await(answer));
         }
-        holdRequest(request.await(answer));
-        return false;
-    }
-
-    private void repeat() {
-        if (!isPart()) {
-            request.unsent();
-        }
-        var _ = new ReadTurn<>(this).take();
+        return !awaitsRoom;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.admission.Rooms;
+import dev.paxoskv.node.admission.CallMemory;
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.insight.Client;
@@ -47,7 +47,7 @@ public final class RequestContext {
 
     // For statistics and turns. They are set before the work starts whose end reads them.
     private @Nullable Object address;
-    private @Nullable Rooms rooms;
+    private @Nullable CallMemory memory;
     private @Nullable String host;
     private @Nullable Meter meter;
     private @Nullable Operation operation;
@@ -134,8 +134,8 @@ public final class RequestContext {
     }
 
     /** Makes the request wait for the memory of its port. */
-    public RequestContext in(Rooms ofCall) {
-        rooms = ofCall;
+    public RequestContext in(CallMemory ofCall) {
+        memory = ofCall;
         return this;
     }
 
@@ -255,27 +255,48 @@ public final class RequestContext {
         return sentBytes + Cost.KEY * sentEntries;
     }
 
-    /** The answer is dropped, and will be read again. */
-    void unsent() {
-        sentBytes = 0;
-        sentEntries = 0;
+    /** Returns what forgets the keys and values that are counted from now on, if they are dropped and will be read again. */
+    Runnable markSent() {
+        long bytes = sentBytes;
+        long entries = sentEntries;
+        return () -> {
+            sentBytes = bytes;
+            sentEntries = entries;
+        };
     }
 
-    /** See {@link Rooms#holdRequest}. */
+    /** See {@link CallMemory#holdRequest}. */
     void hold(long bytes, CompletableFuture<?> result) {
-        if (rooms != null) {
-            rooms.holdRequest(bytes, result);
+        if (memory != null) {
+            memory.holdRequest(bytes, result);
         }
     }
 
-    /** See {@link Rooms#reserveAnswer}. */
+    /** See {@link CallMemory#reserveAnswer}. */
     boolean reserveAnswer(long bytes, Runnable granted) {
-        return rooms == null || rooms.reserveAnswer(bytes, granted);
+        return memory == null || memory.reserveAnswer(bytes, granted);
+    }
+
+    /** See {@link CallMemory#reserveEvents}. */
+    boolean reserveEvents(long bytes, Runnable retry) {
+        return memory == null || memory.reserveEvents(bytes, retry);
+    }
+
+    /** See {@link CallMemory#correctAnswer}. */
+    void correctAnswer(long bytes) {
+        if (memory != null) {
+            memory.correctAnswer(bytes);
+        }
+    }
+
+    /** See {@link CallMemory#partBytes}. */
+    int partBytes() {
+        return memory == null ? CallMemory.LARGEST_PART : memory.partBytes();
     }
 
     void releaseAnswer() {
-        if (rooms != null) {
-            rooms.releaseAnswer();
+        if (memory != null) {
+            memory.releaseAnswer();
         }
     }
 

@@ -88,6 +88,10 @@ public final class Services implements AutoCloseable {
         return access.turns().largestRequest();
     }
 
+    public PortMemory memory() {
+        return access.turns().memory();
+    }
+
     public Rejections rejections() {
         return access.turns().rejections();
     }

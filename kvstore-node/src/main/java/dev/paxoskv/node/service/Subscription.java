@@ -308,12 +308,12 @@ public final class Subscription<M> implements AutoCloseable {
 
     /** Large events wait in the outbox, where the watchers of all streams share them, until their copy has room. */
     private boolean findsRoom() {
-        if (hasRoom) {
-            hasRoom = false;
-            return true;
+        if (!hasRoom && !awaitsRoom) {
+            context.releaseAnswer(); // that of the previous item
         }
+        hasRoom = false;
         awaitsRoom = awaitsRoom
-                || !context.reserveAnswer(
+                || !context.reserveEvents(
                         large == null ? outbox.nextBytes() : PART_BYTES, () -> thread.execute(this::granted));
         return !awaitsRoom;
     }

@@ -53,6 +53,7 @@ public final class Turns {
     private final Scheduler<Turn> scheduler;
 
     private final Rejections rejections = new Rejections();
+    private final PortMemory memory = new PortMemory();
 
     /** The lanes whose turns a thread is starting. Work that ends at once would otherwise start the next in a recursion. */
     private final Set<Work> starting = EnumSet.noneOf(Work.class);
@@ -114,6 +115,10 @@ public final class Turns {
 
     public Rejections rejections() {
         return rejections;
+    }
+
+    public PortMemory memory() {
+        return memory;
     }
 
     long timeoutNanos() {

@@ -43,8 +43,8 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     private final Operation command;
     private final CompletableFuture<Reply> answer;
 
-    /** The expected size of the answer, while that has no room. */
-    private final long returned;
+    /** The expected size of the answer. */
+    private long returned;
 
     private boolean hasReply;
 
@@ -60,17 +60,21 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
         this.node = node;
         this.command = command;
         answer = new CompletableFuture<>();
-        returned = ReturnedValues.bytes(node.applied(), unwrapped(command));
+        estimateAnswer();
     }
 
     /** The turn after the wait for room. A class with limits has paid for it already. */
     private WriteTurn(WriteTurn first) {
         super(first.turns, first.work, first.request, first.isLimited() ? null : first.rule, first.cost);
-        returned = 0;
         node = first.node;
         command = first.command;
         answer = first.answer;
         isHeld = true;
+        estimateAnswer();
+    }
+
+    private void estimateAnswer() {
+        returned = ReturnedValues.bytes(node.applied(), unwrapped(command));
     }
 
     static CompletableFuture<Reply> take(Turns turns, ReplicatedStore node, RequestContext request, Operation command) {
@@ -149,6 +153,10 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     @Override
     void start() {
         request.waited(started - since);
+        proposeWithRoom();
+    }
+
+    private void proposeWithRoom() {
         if (returned > 0 && !request.reserveAnswer(returned, this::continueWithRoom)) {
             holdRequest(request.await(answer));
             turns.end(this, Lane.FAILED, 0);
@@ -183,7 +191,9 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
             return;
         }
         hasReply = reply != null;
-        request.releaseAnswer(); // a call for a lock can last for hours
+        if (returned > 0) {
+            request.correctAnswer(reply == null ? 0 : ReplySize.of(reply));
+        }
         // If a step follows a grant, the lease only serves that step, and expires unused if the step fails.
         if (!(unwrapped(command) instanceof GrantLease)) {
             request.outcome().written(reply, failure);
@@ -208,7 +218,11 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     }
 
     private void repeat() {
-        if (!turns.repeats(this, this::propose)) {
+        Runnable again = () -> {
+            estimateAnswer();
+            proposeWithRoom();
+        };
+        if (!turns.repeats(this, again)) {
             turns.end(this, Lane.FAILED, 0);
             reject(Limit.LOG_QUEUE.rejection());
         }

@@ -3,7 +3,6 @@ package dev.paxoskv.node.admission;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
@@ -15,28 +14,29 @@ import org.junit.jupiter.api.Test;
 
 class ArrivingBodyTest {
     private final Scope call = new Scope();
-    private final Budget budget = new Budget(1 << 20);
+    private final Ledger budget = new Ledger(() -> 500_000, () -> 500_000, () -> 0);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ClientConnection connection = ClientConnection.of(channel);
-    private final MemoryLimits memory = new MemoryLimits(budget, Duration.ofMinutes(1), new UnreadAnswers(), 0);
-    private final ArrivingBody body = new ArrivingBody(connection, call, memory, 10, -1);
+    private final MemoryLimits memory = new MemoryLimits(budget, Duration.ofMinutes(1), new UnreadAnswers());
+    private final ArrivingBody body = new ArrivingBody(connection, ClientConnection.NO_STREAM, call, memory, 10, -1);
 
     @Test
     void aLargeBodyIsNotReadWithoutRoomAndLosesItWhenItsClientStops() {
         channel.freezeTime();
         Scope other = new Scope();
-        memory.room().add(connection, other, 250_000);
-        new ArrivingBody(connection, call, memory, 1 << 20, 200_000).add(5000, (_, _) -> {});
+        budget.claim(connection, other).occupy(250_000);
+        new ArrivingBody(connection, ClientConnection.NO_STREAM, call, memory, 1 << 20, 200_000)
+                .add(5000, (_, _) -> {});
         assertThat(channel.config().isAutoRead()).isFalse();
 
         other.end();
         channel.runPendingTasks();
         assertThat(channel.config().isAutoRead()).isTrue();
-        assertThat(memory.room().used()).isEqualTo(200_000);
+        assertThat(budget.used()).isEqualTo(200_000);
 
         channel.advanceTimeBy(2, TimeUnit.SECONDS);
         channel.runPendingTasks();
-        assertThat(memory.room().used()).isZero();
+        assertThat(budget.used()).as("what has arrived").isEqualTo(5000);
     }
 
     @Test
@@ -44,7 +44,8 @@ class ArrivingBodyTest {
         List<Integer> decoded = new ArrayList<>();
         IntStream.range(0, 20).forEach(i -> {
             Scope request = call.child();
-            new ArrivingBody(connection, request, memory, 10, -1).awaitTurn(() -> decoded.add(i));
+            new ArrivingBody(connection, ClientConnection.NO_STREAM, request, memory, 10, -1)
+                    .awaitTurn(() -> decoded.add(i));
             if (i % 4 > 0) {
                 request.end();
             }
@@ -79,7 +80,7 @@ class ArrivingBodyTest {
     @Test
     void aBodyThatLostAPartStaysRejected() {
         Scope other = new Scope();
-        assertThat(other.take(budget, budget.limit())).isTrue();
+        Ledgers.exhaust(budget, other);
         add("a");
         other.end();
         add("b");

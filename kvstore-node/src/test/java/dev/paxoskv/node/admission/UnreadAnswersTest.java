@@ -3,10 +3,7 @@ package dev.paxoskv.node.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.scope.Scope;
-import io.netty.channel.DefaultEventLoop;
-import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.channel.local.LocalChannel;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -15,13 +12,14 @@ class UnreadAnswersTest {
     private static final int MB = 1_000_000;
 
     private final AtomicLong clock = new AtomicLong();
-    private final UnreadAnswers answers = new UnreadAnswers(9 * MB, clock::get);
+    private final UnreadAnswers answers = new UnreadAnswers(() -> 4 * MB, clock::get);
+    private final MemoryLimits memory = new MemoryLimits(() -> MB, MemoryLimits.ARRIVAL, answers);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ClientConnection reader = ClientConnection.of(channel);
 
     @Test
     void aClientThatDoesNotReadStaysUntilSomebodyWaits() {
-        assertThat(answers.add(reader, reader.scope(), 2 * MB)).isNotNull();
+        assertThat(call(reader).countUnread(reader.scope(), 2 * MB)).isNotNull();
         pass(11);
         assertThat(channel.isOpen()).isTrue();
         letAnotherWait();
@@ -31,7 +29,7 @@ class UnreadAnswersTest {
 
     @Test
     void aSlowClientHasTwoMinutesForAnAnswer() {
-        assertThat(answers.add(reader, reader.scope(), 2 * MB)).isNotNull();
+        assertThat(call(reader).countUnread(reader.scope(), 2 * MB)).isNotNull();
         letAnotherWait();
         for (int i = 0; i < 24; i++) {
             assertThat(channel.isOpen()).isTrue();
@@ -42,39 +40,29 @@ class UnreadAnswersTest {
     }
 
     @Test
-    void theBytesOfAnAnswerAreFreeBeforeItsRoom() {
-        EventLoop instant = new DefaultEventLoop() {
-            @Override
-            public void execute(Runnable task) {
-                task.run();
-            }
-        };
-        ClientConnection waiter = ClientConnection.of(new LocalChannel() {
-            @Override
-            public EventLoop eventLoop() {
-                return instant;
-            }
-        });
-        AtomicLong seen = new AtomicLong(-1);
-        Runnable granted = () -> seen.set(answers.bytes());
-        assertThat(answers.add(reader, reader.scope(), 9 * MB)).isNotNull();
-        assertThat(answers.room().reserve(waiter, new Scope(), MB, granted)).isFalse();
-        reader.scope().end();
-        assertThat(seen).hasValue(0);
+    void aClientThatOnlyWaitsForItselfKeepsItsConnection() {
+        assertThat(call(reader).countUnread(reader.scope(), 2 * MB)).isNotNull();
+        assertThat(call(reader).reserveAnswer(2 * MB, () -> {})).isFalse();
+        pass(11);
+        assertThat(channel.isOpen()).isTrue();
     }
 
     @Test
-    void anAnswerAboveTheLimitOrForAnEndedCallCountsNothing() {
-        Scope call = new Scope();
-        assertThat(answers.add(reader, call, 20 * MB)).isNotNull();
-        assertThat(answers.add(reader, call, MB)).isNull();
-        call.end();
-        assertThat(answers.add(reader, call, MB)).isNull();
-        assertThat(answers.bytes() + answers.room().used()).isZero();
+    void anAnswerWithoutRoomOrForAnEndedCallCountsNothing() {
+        Scope owner = new Scope();
+        assertThat(call(reader).countUnread(owner, 20 * MB)).isNotNull();
+        assertThat(call(reader).countUnread(owner, 2 * MB)).isNull();
+        owner.end();
+        assertThat(call(reader).countUnread(owner, MB)).isNull();
+        assertThat(answers.ledger().used()).isZero();
+    }
+
+    private CallMemory call(ClientConnection of) {
+        return of.beginCall(ClientConnection.NO_STREAM, of.scope(), memory);
     }
 
     private void letAnotherWait() {
-        assertThat(answers.room().reserve(ClientConnection.of(new EmbeddedChannel()), new Scope(), 2 * MB, () -> {}))
+        assertThat(call(ClientConnection.of(new EmbeddedChannel())).reserveAnswer(2 * MB, () -> {}))
                 .isFalse();
     }
 

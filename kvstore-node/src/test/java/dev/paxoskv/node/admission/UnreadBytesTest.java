@@ -13,7 +13,7 @@ class UnreadBytesTest {
     private static final int ANSWER_BYTES = 300;
 
     private final AtomicLong clock = new AtomicLong();
-    private final UnreadAnswers answers = new UnreadAnswers(LIMIT, clock::get);
+    private final UnreadAnswers answers = new UnreadAnswers(() -> LIMIT, clock::get);
     private final EmbeddedChannel connection = new EmbeddedChannel();
 
     private void answer() {
@@ -22,18 +22,18 @@ class UnreadBytesTest {
 
     @Test
     void countsSmallAnswersOfAClientThatDoesNotRead() {
-        UnreadBytes.count(connection, answers);
+        UnreadBytes.count(connection, new MemoryLimits(() -> LIMIT, MemoryLimits.ARRIVAL, answers));
         answer();
-        assertThat(answers.bytes()).isZero();
-        for (int i = 0; i < LIMIT / ANSWER_BYTES && answers.bytes() <= LIMIT / 2; i++) {
+        assertThat(answers.ledger().used()).isZero();
+        for (int i = 0; i < LIMIT / ANSWER_BYTES && answers.ledger().used() <= LIMIT / 2; i++) {
             answer();
         }
-        assertThat(answers.bytes()).isGreaterThanOrEqualTo(LIMIT / 2);
+        assertThat(answers.ledger().used()).isGreaterThanOrEqualTo(LIMIT / 2);
         clock.addAndGet(TimeUnit.SECONDS.toNanos(11));
         answers.closeStalled();
         assertThat(connection.isOpen()).isFalse();
         connection.runPendingTasks();
         ClientConnection.of(connection).close();
-        assertThat(answers.bytes()).as("after a second close").isZero();
+        assertThat(answers.ledger().used()).as("after a second close").isZero();
     }
 }

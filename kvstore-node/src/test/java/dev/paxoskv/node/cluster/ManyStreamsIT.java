@@ -88,7 +88,7 @@ class ManyStreamsIT {
             awaitGauge(
                     http,
                     ports,
-                    "paxoskv_budget_used{budget=\"unread_bytes\",port=\"grpc\"",
+                    "paxoskv_budget_used{budget=\"unread_bytes\",port=\"http\"",
                     value -> value > 100 * 20_000);
         } finally {
             channel.shutdownNow();

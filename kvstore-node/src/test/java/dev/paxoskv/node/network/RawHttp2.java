@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** An HTTP/2 and gRPC client that can send incomplete requests and leave answers unread. Libraries cannot do this. */
@@ -18,6 +19,8 @@ public final class RawHttp2 implements AutoCloseable {
     private static final int HEADERS = 1;
     private static final int RST_STREAM = 3;
     private static final int SETTINGS = 4;
+    private static final int PING = 6;
+    private static final int ACK = 1;
     private static final int END_HEADERS = 4;
     private static final int END_STREAM = 1;
     private static final int WINDOW_UPDATE = 8;
@@ -32,6 +35,7 @@ public final class RawHttp2 implements AutoCloseable {
     private int resets;
     private int lastFlags;
     private int lastStream;
+    private byte[] lastPayload = {};
 
     /** @param window bytes of an answer that the server may send */
     public RawHttp2(int port, int window) throws IOException {
@@ -216,6 +220,27 @@ public final class RawHttp2 implements AutoCloseable {
         await(RST_STREAM);
     }
 
+    /** Waits until the server sends a ping, and returns its data. */
+    public byte[] awaitPing() throws IOException {
+        await(PING);
+        return lastPayload;
+    }
+
+    public void answerPing(byte[] data) throws IOException {
+        frame(PING, ACK, 0, data);
+    }
+
+    /** Waits until the server announces this window for new streams. */
+    public void awaitFirstWindow(int bytes) throws IOException {
+        byte[] setting = ByteBuffer.allocate(6)
+                .putShort((short) INITIAL_WINDOW)
+                .putInt(bytes)
+                .array();
+        do {
+            await(SETTINGS);
+        } while (!Arrays.equals(lastPayload, setting));
+    }
+
     /** The number of resets that it has read. */
     public int resets() {
         return resets;
@@ -230,7 +255,8 @@ public final class RawHttp2 implements AutoCloseable {
             resets += type == RST_STREAM ? 1 : 0;
             lastFlags = in.readUnsignedByte();
             lastStream = in.readInt();
-            in.skipNBytes(length);
+            lastPayload = new byte[length];
+            in.readFully(lastPayload);
         } while (type != expected);
     }
 

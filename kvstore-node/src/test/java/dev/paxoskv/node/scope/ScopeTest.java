@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -103,38 +102,5 @@ class ScopeTest {
         }
         assertThat(releases).hasValue(200 * 500);
         assertThat(budget.used()).isZero();
-    }
-
-    @Test
-    void largeRequestsThatArriveInterleavedDoNotDisplaceEachOtherForever() {
-        Budget bytes = new Budget(8_000_000);
-        Scope connection = new Scope();
-        Scope[] requests = new Scope[96];
-        Arrays.setAll(requests, _ -> connection.child());
-        int[] parts = new int[requests.length];
-        int complete = 0;
-        for (int step = 0; step < 500 * requests.length; step++) {
-            int i = step % requests.length;
-            if (!requests[i].takeBytes(bytes, 20_000) || ++parts[i] == 50) {
-                complete += parts[i] / 50;
-                parts[i] = 0;
-                requests[i].end();
-                requests[i] = connection.child();
-            }
-        }
-
-        assertThat(complete).as("7 fit in each of 10 rounds").isGreaterThan(50);
-    }
-
-    @Test
-    void aFloodLeavesBytesForAnotherConnection() {
-        Budget bytes = new Budget(8_000_000);
-        Scope flood = new Scope();
-        for (int i = 0; i < 1000; i++) {
-            var _ = flood.child().takeBytes(bytes, 10_000);
-        }
-
-        assertThat(bytes.used()).isEqualTo(7_000_000);
-        assertThat(new Scope().child().takeBytes(bytes, 50_000)).isTrue();
     }
 }

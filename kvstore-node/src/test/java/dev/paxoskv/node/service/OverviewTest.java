@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.client.internal.wire.Alarm;
+import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.rest.LocalServices;
@@ -18,6 +20,7 @@ import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.revert.Comparison;
 import dev.paxoskv.node.revert.PagedRevert;
 import dev.paxoskv.node.revert.Selection;
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -28,6 +31,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -148,6 +152,33 @@ class OverviewTest {
                 .thenApply(json -> new PeerReports.Report(
                         new String(json, UTF_8).replace("pressure", "unknown").getBytes(UTF_8))));
         assertThat(notices(Principal.ANONYMOUS)).isEmpty();
+    }
+
+    @Test
+    void aLongWaitForMemoryNamesTheLargestHolderToAdministrators() {
+        AtomicLong clock = new AtomicLong();
+        UnreadAnswers answers = new UnreadAnswers(() -> 8 << 20, clock::get);
+        peer.memory().add("grpc", new MemoryLimits(() -> 1 << 20, MemoryLimits.ARRIVAL, answers));
+        apply(new Operation.AddUser("eve", new byte[0]), ownStore);
+        apply(ENABLE, ownStore);
+        Scope slow = new Scope();
+        answers.ledger().claim("slow:1", slow).occupy(4 << 20);
+        assertThat(answers.ledger().claim("other:2", new Scope()).reserve(4 << 20, () -> {}))
+                .isFalse();
+        assertThat(notices(ALICE)).as("a short wait").isEmpty();
+
+        clock.addAndGet(Duration.ofSeconds(1).toNanos());
+        assertThat(notices(Principal.ofCertificate("eve")))
+                .singleElement()
+                .asString()
+                .doesNotContain("slow:1");
+        slow.end();
+        assertThat(notices(ALICE))
+                .singleElement()
+                .asString()
+                .contains("answers waited", "on peer", "slow:1 held the most: 4.0 of 8.0 MiB");
+        clock.addAndGet(Duration.ofMinutes(1).toNanos());
+        assertThat(notices(ALICE)).isEmpty();
     }
 
     @Test

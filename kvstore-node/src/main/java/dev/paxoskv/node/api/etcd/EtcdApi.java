@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
@@ -18,6 +19,9 @@ public final class EtcdApi {
     private final EventLoopGroup workers;
     private final HealthService health;
 
+    /** Ends when the node begins to stop. */
+    private final Scope serving = new Scope();
+
     public EtcdApi(Services services, RequestMetrics metrics, EventLoopGroup workers) {
         this.workers = workers;
         calls = new Calls(services, new EventLoops(workers), metrics);
@@ -35,7 +39,7 @@ public final class EtcdApi {
         return List.of(
                 new KvService(calls).definition(),
                 new WatchService(calls, workers, watchersOfConnection).definition(),
-                new LeaseService(calls).bindService(),
+                new LeaseService(calls, serving).bindService(),
                 new LockService(calls).bindService(),
                 new ElectionService(calls).bindService(),
                 new ClusterService(calls, tls.scheme(), tls.peerScheme()).bindService(),
@@ -48,8 +52,9 @@ public final class EtcdApi {
         return health.bindService();
     }
 
-    /** Tells the clients that follow the health of the node that it stops. */
+    /** Tells the clients that renew leases or follow the health of the node that it stops. */
     public void drain() {
         health.end();
+        serving.end();
     }
 }

@@ -30,6 +30,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     private int open;
     private int unread;
     private boolean halfClosed;
+    private boolean stopping;
     private boolean ended;
 
     KeepAliveStream(
@@ -51,6 +52,9 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
     @Override
     public void onNext(LeaseKeepAliveRequest request) {
+        if (stopping) {
+            return;
+        }
         long started = System.nanoTime();
         // create the header first: its revision must not be one at which the lease is already gone
         LeaseKeepAliveResponse.Builder answer =
@@ -87,10 +91,20 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
         }
     }
 
+    /** Answers the open renewals, and then sends the client to another member. */
+    void stop() {
+        stopping = !halfClosed;
+        completeIfDone();
+    }
+
     private void completeIfDone() {
-        if (halfClosed && open == 0 && !ended) {
+        if ((halfClosed || stopping) && open == 0 && !ended) {
             ended = true;
-            client.onCompleted();
+            if (stopping) {
+                client.onError(EtcdErrors.serverStopped());
+            } else {
+                client.onCompleted();
+            }
         }
     }
 

@@ -13,14 +13,20 @@ import dev.paxoskv.etcd.LeaseRevokeResponse;
 import dev.paxoskv.etcd.LeaseStatus;
 import dev.paxoskv.etcd.LeaseTimeToLiveRequest;
 import dev.paxoskv.etcd.LeaseTimeToLiveResponse;
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Leases;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Services;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 
 /** etcd's service {@code Lease}. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
+    /** Lets a client get the GOAWAY of its connection first, so that it opens its next stream at another member. */
+    private static final Duration STOP_DELAY = Duration.ofMillis(200);
+
+    private final Scope serving;
     private final Services services;
     private final Leases leases;
     private final Headers headers;
@@ -30,7 +36,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     private final Calls.Kind lookups;
     private final Calls.Kind lists;
 
-    LeaseService(Calls calls) {
+    /** @param serving ends when the node begins to stop */
+    LeaseService(Calls calls, Scope serving) {
+        this.serving = serving;
         services = calls.services();
         leases = services.leases();
         headers = calls.headers();
@@ -67,7 +75,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     @Override
     public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(StreamObserver<LeaseKeepAliveResponse> observer) {
         RequestContext stream = EtcdApi.request();
-        return new KeepAliveStream(
+        EventLoops.EventLoop loop = renewals.loops().current();
+        KeepAliveStream keepalives = new KeepAliveStream(
                 (ServerCallStreamObserver<LeaseKeepAliveResponse>) observer,
                 lease -> leases.renew(stream, lease).whenComplete((_, failure) -> {
                     if (failure != null) {
@@ -76,7 +85,15 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                 }),
                 () -> headers.at(services.status().revision()),
                 renewals.recorder(),
-                renewals.loops().current());
+                loop);
+        Scope call = stream.scope();
+        Scope open = serving.onEnd(() -> {
+            if (!call.hasEnded()) {
+                call.schedule(loop.timer(), STOP_DELAY, keepalives::stop);
+            }
+        });
+        call.onEnd(open::end);
+        return keepalives;
     }
 
     @Override

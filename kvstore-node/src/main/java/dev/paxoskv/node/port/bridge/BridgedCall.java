@@ -1,6 +1,7 @@
 package dev.paxoskv.node.port.bridge;
 
 import com.google.protobuf.MessageLite;
+import dev.paxoskv.node.admission.CallAttributes;
 import dev.paxoskv.node.port.gateway.CallDeadline;
 import dev.paxoskv.node.scope.Scope;
 import io.grpc.Attributes;
@@ -36,6 +37,7 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
     private final MethodDescriptor<Q, A> method;
     private final HttpServerRequest http;
     private final BridgedConnection connection;
+    private final Attributes attributes;
     private final ServerStreamTracer tracer;
     private final Context.CancellableContext context;
     private final AtomicLong unwritten = new AtomicLong();
@@ -58,6 +60,9 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
         this.http = http;
         this.tracer = tracer;
         connection = BridgedConnection.of(http);
+        attributes = connection.attributes().toBuilder()
+                .set(CallAttributes.STREAM, http.streamId())
+                .build();
         context = CallDeadline.of(
                 tracer.filterContext(Context.ROOT), http.getHeader(CallDeadline.HEADER.name()), connection.loop());
     }
@@ -171,7 +176,7 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public Attributes getAttributes() {
-        return connection.attributes();
+        return attributes;
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.paxoskv.node.admission.CallAttributes;
 import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.api.etcd.EventLoops;
 import dev.paxoskv.node.network.HttpChannels;
-import dev.paxoskv.node.port.grpc.CallLimits;
 import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.scope.Scope;
 import io.grpc.Attributes;
@@ -43,9 +42,7 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
         loop = channel.eventLoop();
         EventLoops.adopt(loop);
         scope = ClientConnection.of(channel).scope();
-        attributes = CallAttributes.of(channel, first.sslSession()).toBuilder()
-                .set(CallLimits.BUFFERS_ON_HEAP, true)
-                .build();
+        attributes = CallAttributes.of(channel, first.sslSession());
     }
 
     static BridgedConnection of(HttpServerRequest request) {

@@ -29,6 +29,7 @@ final class ArrivingRequest {
         this.limits = limits;
         body = new ArrivingBody(
                 connection,
+                connection.currentStream(),
                 scope,
                 limits.memory(),
                 limits.bodyBytes(),

@@ -2,8 +2,7 @@ package dev.paxoskv.node.port.gateway;
 
 import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.HeadLimit;
-import dev.paxoskv.node.scope.Budget;
-import dev.paxoskv.node.scope.Scope;
+import dev.paxoskv.node.admission.Ledger;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
@@ -60,8 +59,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     private final CallHeaders headers;
     private final Channel channel;
     private final HeadLimit headLimit;
-    private final Budget budget;
-    private final Scope scope;
+    private final Ledger.Charge charge;
     private final Queue<byte[]> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private @Nullable ByteArrayOutputStream arriving;
@@ -76,14 +74,14 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     private Runnable whenReady = () -> {};
     private Runnable whenGone = () -> {};
 
-    /** @param budget limits the messages that the service has not asked for yet */
-    GatewaySocket(Gateway gateway, String path, CallHeaders headers, Channel channel, Budget budget) {
+    /** @param memory limits the messages that the service has not asked for yet */
+    GatewaySocket(Gateway gateway, String path, CallHeaders headers, Channel channel, Ledger memory) {
         this.gateway = gateway;
         this.path = path;
         this.headers = headers;
         this.channel = channel;
-        this.budget = budget;
-        scope = ClientConnection.of(channel).scope();
+        ClientConnection connection = ClientConnection.of(channel);
+        charge = memory.claim(connection, connection.scope()).charge(connection.scope());
         headLimit = Objects.requireNonNull(HeadLimit.of(channel));
     }
 
@@ -152,7 +150,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
     private void enqueue(byte[] message) {
         int bytes = message.length + OBJECT_BYTES;
         if (waitingBytes + bytes > MAX_WAITING_BYTES
-                || !ClientConnection.of(channel).takeRequestBytes(scope, budget, bytes)) {
+                || !ClientConnection.of(channel).countArrived(charge, waitingBytes + bytes)) {
             close(WebSocketCloseStatus.TRY_AGAIN_LATER);
             return;
         }
@@ -173,7 +171,7 @@ final class GatewaySocket extends SimpleChannelInboundHandler<WebSocketFrame> im
         byte[] message = waiting.poll();
         if (message != null) {
             waitingBytes -= message.length + OBJECT_BYTES;
-            scope.giveBack(budget, message.length + (long) OBJECT_BYTES);
+            var _ = charge.set(waitingBytes);
             pace();
         }
         return message;

@@ -108,7 +108,9 @@ final class Http2Exchange implements HttpAnswer.Output {
     private void awaitBody(HttpRequest head) {
         Scope arriving = scope.child();
         if (!limits.budgets().admit(connection, arriving, CallKind.SHORT)
-                || !connection.takeRequestBytes(arriving, limits.memory().requests(), ArrivingRequest.bytesOf(head))) {
+                || !connection.countArrived(
+                        limits.memory().requests().claim(connection, arriving).charge(arriving),
+                        ArrivingRequest.bytesOf(head))) {
             arriving.end();
             answer.sendText(429, ArrivingRequest.TOO_MANY);
             return;
@@ -174,7 +176,9 @@ final class Http2Exchange implements HttpAnswer.Output {
     /** Returns null if too many responses wait for their clients.  */
     private @Nullable Scope count(long bytes) {
         boolean isFree = !UnreadAnswers.isLarge(bytes) && unwrittenOfConnection.get() < FREE_BYTES;
-        Scope unread = isFree ? scope.child() : limits.memory().answers().add(connection, scope, bytes);
+        Scope unread = isFree
+                ? scope.child()
+                : connection.callOf(stream.id(), limits.memory()).countUnread(scope, bytes);
         if (unread != null) {
             unwrittenOfConnection.addAndGet(bytes);
             unread.onEnd(() -> unwrittenOfConnection.addAndGet(-bytes));

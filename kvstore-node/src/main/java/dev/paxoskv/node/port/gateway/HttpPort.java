@@ -86,7 +86,7 @@ public final class HttpPort {
     private void serve(Channel channel) {
         connections.add(channel);
         MemoryLimits memory = limits.memory();
-        UnreadBytes.count(channel, memory.answers());
+        UnreadBytes.count(channel, memory);
         HeadLimit headLimit = new HeadLimit(memory.requests(), memory.arrival());
         int lineBytes = requests.rest() == null ? MAX_LINE_BYTES : RestRelay.MAX_LINE_BYTES;
         channel.pipeline()

@@ -1,9 +1,10 @@
 package dev.paxoskv.node.port.gateway;
 
+import dev.paxoskv.node.admission.CallMemory;
 import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.MemoryLimits;
-import dev.paxoskv.node.admission.Rooms;
 import dev.paxoskv.node.network.LocalPort;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.tls.NodeTls;
 import io.netty.buffer.Unpooled;
@@ -58,15 +59,17 @@ public record RestRelay(NodeTls tls, MemoryLimits memory) {
         client.credentials().follow(tls, session);
         Scope call = client.scope().child();
         Scope waiting = call.child();
-        if (!client.takeRequestBytes(waiting, memory.requests(), body.length)) {
+        if (body.length > 0
+                && memory.requests().used() + body.length > memory.requests().capacity()) {
+            client.rejected(Limit.REQUEST_BYTES);
             call.end();
             answer.sendText(429, ArrivingRequest.TOO_MANY);
             return;
         }
-        Rooms rooms = client.rooms(call, memory);
+        CallMemory ofCall = client.beginCall(client.currentStream(), call, memory);
         CompletableFuture<Void> begun = new CompletableFuture<>();
         waiting.onEnd(() -> begun.complete(null));
-        rooms.holdRequest(body.length, begun);
+        ofCall.holdRequest(body.length, begun);
         FullHttpRequest whole = whole(request, body);
         Response response = new Response(answer, waiting);
         ChannelFuture connected = LocalPort.connect(
@@ -74,7 +77,7 @@ public record RestRelay(NodeTls tls, MemoryLimits memory) {
                 new LocalPort.Origin(
                         channel.remoteAddress(),
                         session,
-                        server -> ClientConnection.of(server).relays(rooms)),
+                        server -> ClientConnection.of(server).relays(ofCall)),
                 new HttpClientCodec(MAX_LINE_BYTES, MAX_LINE_BYTES, PART_BYTES),
                 response);
         var _ = connected.channel().closeFuture().addListener(_ -> call.end());

@@ -8,7 +8,6 @@ import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.PortBudgets;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.tls.NodeTls;
-import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -26,11 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives each gRPC call its scope and applies the limits, on both ports and for the JSON gateway. */
 public final class CallLimits extends ServerStreamTracer.Factory implements ServerInterceptor {
-    /** Marks a connection whose unread answers are on the heap. */
-    public static final Attributes.Key<Boolean> BUFFERS_ON_HEAP = Attributes.Key.create("buffers-on-heap");
-
-    /** The limit for unread answers is sized for direct memory, so the copies of an event on the heap count more. */
-    private static final int HEAP_WEIGHT = 4;
 
     /** Calls with one answer that can take long. */
     private static final Set<String> WAITING = Set.of(
@@ -75,15 +69,15 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
             call.close(rejection, new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        int weight = 1;
+
         if (kind == CallKind.WATCH && connection.calls(kind).used() > BUFFERED_STREAMS) {
             call.setOnReadyThreshold(SMALL_BUFFER_BYTES);
-            weight = call.getAttributes().get(BUFFERS_ON_HEAP) == null ? 1 : HEAP_WEIGHT;
         }
-        LimitedCall<Q, A> limited = new LimitedCall<>(call, connection, scope, kind, budgets.memory(), weight);
+        int stream = CallAttributes.streamOf(call);
+        LimitedCall<Q, A> limited = new LimitedCall<>(call, connection, stream, scope, kind, budgets.memory());
         IncomingRequest request = IncomingRequest.KEY.get();
         if (request != null) { // requests over HTTP/1.1 have arrived
-            request.belongsTo(limited, deadlinesOf(connection.loop()));
+            request.belongsTo(limited, stream, deadlinesOf(connection.loop()));
         }
         try {
             return limited.passOn(next.startCall(limited, headers));

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.port.grpc;
 
+import dev.paxoskv.node.admission.Ledger;
 import dev.paxoskv.node.admission.MemoryLimits;
 import io.grpc.Context;
 import io.grpc.ServerStreamTracer;
@@ -21,7 +22,8 @@ final class IncomingRequest extends ServerStreamTracer {
 
     private final MemoryLimits limits;
     private long arrived;
-    private long taken;
+    private int stream;
+    private Ledger.@Nullable Charge charge;
     private @Nullable LimitedCall<?, ?> call;
     private @Nullable ArrivalDeadlines deadlines;
 
@@ -38,7 +40,8 @@ final class IncomingRequest extends ServerStreamTracer {
      * Tells the call of the request, which is rejected if the request is too slow or if too much arrives at once. A stream may
      * have no request for a long time.
      */
-    void belongsTo(LimitedCall<?, ?> its, ArrivalDeadlines ofLoop) {
+    void belongsTo(LimitedCall<?, ?> its, int id, ArrivalDeadlines ofLoop) {
+        stream = id;
         call = its;
         deadlines = ofLoop;
         its.scope().onEnd(this::release);
@@ -52,18 +55,22 @@ final class IncomingRequest extends ServerStreamTracer {
         arrived += bytes;
         LimitedCall<?, ?> its = call;
         ArrivalDeadlines ofLoop = deadlines;
-        if (arrived <= SMALL || its == null || ofLoop == null) {
+        if (arrived <= SMALL || its == null || ofLoop == null || its.scope().hasEnded()) {
             return;
         }
-        long more = arrived - taken;
-        if (!its.connection().takeRequestBytes(its.scope(), limits.requests(), more)) {
+        if (charge == null) {
+            charge = its.connection()
+                    .requestOf(stream, its.scope(), limits.requests())
+                    .charge(its.scope());
+        }
+        if (!its.connection().countArrived(charge, arrived)) {
             its.reject(LimitedCall.TOO_MANY);
             deadlines = null;
             ofLoop.end(this);
             release();
             return;
         }
-        taken += more;
+
         ofLoop.begin(this);
     }
 
@@ -87,11 +94,10 @@ final class IncomingRequest extends ServerStreamTracer {
     }
 
     private void release() {
-        arrived = 0;
-        if (taken > 0 && call != null) {
-            call.scope().giveBack(limits.requests(), taken);
-            taken = 0;
+        if (arrived > SMALL && charge != null) {
+            charge.clear();
         }
+        arrived = 0;
         if (deadlines != null) {
             deadlines.end(this);
         }

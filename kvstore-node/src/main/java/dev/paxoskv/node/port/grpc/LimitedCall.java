@@ -2,8 +2,10 @@ package dev.paxoskv.node.port.grpc;
 
 import com.google.protobuf.MessageLite;
 import dev.paxoskv.node.admission.CallKind;
+import dev.paxoskv.node.admission.CallMemory;
 import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.CredentialCheck;
+import dev.paxoskv.node.admission.Http2Intake;
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.api.etcd.EtcdApi;
@@ -15,6 +17,7 @@ import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import io.netty.handler.codec.http2.Http2Error;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +37,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     private final ClientConnection connection;
     private final CallKind kind;
-    private final MemoryLimits memory;
-    private final long weight;
+    private final CallMemory memory;
     private final boolean oneAnswer;
     private final List<Scope> unread = new ArrayList<>(0);
 
@@ -53,22 +55,27 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private volatile boolean closed;
     private volatile boolean rejected;
 
-    /** @param weight how often each unread byte counts */
     LimitedCall(
             ServerCall<Q, A> call,
             ClientConnection connection,
+            int stream,
             Scope scope,
             CallKind kind,
-            MemoryLimits memory,
-            int weight) {
+            MemoryLimits limits) {
         super(call);
         this.connection = connection;
         this.scope = scope;
         this.kind = kind;
-        this.memory = memory;
-        this.weight = weight;
+
         oneAnswer = call.getMethodDescriptor().getType().serverSendsOneMessage();
         work = scope.onEnd(this::tellEnd);
+        memory = connection.beginCall(stream, work, limits);
+        Http2Intake intake = connection.intake();
+        if (intake != null && !oneAnswer) {
+            // A status would wait behind the unread bytes. etcd's clients resume a watch after INTERNAL.
+            memory.abortWith(() -> intake.reset(
+                    stream, kind == CallKind.WATCH ? Http2Error.INTERNAL_ERROR : Http2Error.ENHANCE_YOUR_CALM));
+        }
     }
 
     Scope scope() {
@@ -81,7 +88,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     /** Ties an identified request to this call, and returns the context for its service. */
     Context adopt(RequestContext request) {
-        identified = request.in(connection.rooms(work, memory));
+        identified = request.in(memory);
         if (kind != CallKind.SHORT) {
             guard(request);
         }
@@ -155,7 +162,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     }
 
     private boolean count(int size) {
-        Scope answer = memory.answers().add(connection, scope, weight * size);
+        Scope answer = memory.countUnread(scope, size);
         if (answer == null) {
             return false;
         }

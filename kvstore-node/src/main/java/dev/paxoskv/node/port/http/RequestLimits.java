@@ -67,6 +67,7 @@ public final class RequestLimits {
                                 arriving.memory()),
                         services.rejections()));
         gate.budgets().report(metrics::budget, "http");
+        services.memory().add("http", memory);
     }
 
     RequestLimits(Exchanges exchanges, Gate gate) {
@@ -90,7 +91,7 @@ public final class RequestLimits {
     /** Must see every request first, because only then Vert.x has chosen the protocol of the connection. */
     void track(RoutingContext routing) {
         Channel channel = HttpChannels.of(routing.request().connection());
-        UnreadBytes.count(channel, memory.answers());
+        UnreadBytes.count(channel, memory);
         if (routing.request().version() == HttpVersion.HTTP_2) {
             trackStream(routing, channel);
         }
@@ -115,15 +116,16 @@ public final class RequestLimits {
         Http2Intake intake = connection.intake();
         Scope stream = intake == null || GrpcRequests.isCall(request) ? null : intake.scopeOf(request.streamId());
         if (stream != null) {
-            routing.addBodyEndHandler(_ -> countUnread(request.response(), connection, stream));
+            routing.addBodyEndHandler(_ -> countUnread(request, connection, stream));
         }
     }
 
     /** A whole answer waits for the window of its stream, before it reaches the socket. */
-    private void countUnread(HttpServerResponse response, ClientConnection connection, Scope stream) {
+    private void countUnread(HttpServerRequest request, ClientConnection connection, Scope stream) {
+        HttpServerResponse response = request.response();
         long bytes = response.isChunked() ? 0 : response.bytesWritten();
         if (UnreadAnswers.isLarge(bytes)
-                && memory.answers().add(connection, stream, bytes) == null
+                && connection.callOf(request.streamId(), memory).countUnread(stream, bytes) == null
                 && !stream.hasEnded()) {
             connection.refused(Limit.UNREAD_BYTES.cause());
             connection.close();

@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.admission.Http2Intake;
+import dev.paxoskv.node.admission.Ledger;
+import dev.paxoskv.node.admission.Ledgers;
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.RawHttp2;
 import dev.paxoskv.node.port.grpc.ClientLimits;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.replica.request.RequestException;
-import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Operation;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -32,7 +34,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.Gauge;
-import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -63,13 +64,13 @@ class ClientLimitsTest {
     private static final int WATCHERS = 5;
     private static final int REQUEST_BYTES = 250_000;
     private static final int ANSWER_BYTES = 1 << 20;
-    private static final int JSON_BYTES = ANSWER_BYTES / 2;
+
     private static final ByteString LARGE = ByteString.copyFrom(new byte[ANSWER_BYTES * 2 / 3]);
 
     private final AtomicLong requestBytes = new AtomicLong(REQUEST_BYTES);
-    private final Budget requests = new Budget(requestBytes::get);
+    private final Ledger requests = new Ledger(requestBytes::get, requestBytes::get, () -> 0);
     private final AtomicLong clock = new AtomicLong();
-    private final UnreadAnswers unread = new UnreadAnswers(ANSWER_BYTES, clock::get);
+    private final UnreadAnswers unread = new UnreadAnswers(() -> ANSWER_BYTES, clock::get);
     private LocalEtcd etcd;
     private EtcdConnection client;
 
@@ -87,7 +88,7 @@ class ClientLimitsTest {
                 WATCHERS,
                 2 * CALLS,
                 Duration.ofMinutes(5),
-                new MemoryLimits(requests, arrival, unread, JSON_BYTES)));
+                new MemoryLimits(requests, arrival, unread)));
         client = new EtcdConnection(etcd.port);
     }
 
@@ -337,11 +338,12 @@ class ClientLimitsTest {
     @Test
     void limitsTheTotalMemoryOfIncompleteRequests() throws IOException {
         try (RawHttp2 attacker = new RawHttp2(etcd.port, 65_535)) {
-            for (int i = 0; i < 4; i++) {
-                attacker.sendPart(attacker.begin("etcdserverpb.KV/Put"), 1 << 20, 54_000);
+            for (int i = 1; i < CALLS; i++) {
+                attacker.sendPart(attacker.begin("etcdserverpb.KV/Put"), 1 << 20, 60_000);
             }
-            awaitUsed(216_000); // nearly all that one connection may hold
-            assertThatThrownBy(() -> put("a", LARGE)).hasMessageContaining("RESOURCE_EXHAUSTED");
+            attacker.awaitAnswer();
+            assertThat(etcd.turns.rejections().total(Limit.REQUEST_BYTES)).isPositive();
+            assertThat(requests.used()).isBetween(60_000L, requests.capacity());
             put("a", ByteString.copyFromUtf8("small"));
         }
         awaitAllReleased();
@@ -353,9 +355,10 @@ class ClientLimitsTest {
 
     @Test
     void limitsTheTotalMemoryOfIncompleteHeads() throws IOException {
-        requestBytes.set(10_000);
+        Scope others = new Scope();
+        Ledgers.exhaust(requests, others);
         awaitEndAfter("GET /" + "x".repeat(8000) + " HTTP/1.1\r\nA: " + "x".repeat(7000));
-        requestBytes.addAndGet(REQUEST_BYTES - 10_000);
+        others.end();
         awaitAllReleased();
     }
 
@@ -368,15 +371,8 @@ class ClientLimitsTest {
         }
     }
 
-    /** Waits until incomplete requests use at least this much memory. */
-    private void awaitUsed(int bytes) {
-        while (requests.left() > REQUEST_BYTES - bytes) {
-            Await.nextCheck();
-        }
-    }
-
     private void awaitAllReleased() {
-        while (requests.left() < REQUEST_BYTES) {
+        while (requests.used() > 0) {
             Await.nextCheck();
         }
     }
@@ -407,7 +403,7 @@ class ClientLimitsTest {
                 .build();
         try (RawHttp2 stalled = new RawHttp2(etcd.port, 0)) {
             stalled.sendRequest(stalled.begin("etcdserverpb.KV/Range"), range.toByteArray());
-            while (unread.bytes() == 0) {
+            while (unread.ledger().used() == 0) {
                 Await.nextCheck();
             }
             var waiting = CompletableFuture.supplyAsync(() -> client.answer(range));
@@ -424,8 +420,7 @@ class ClientLimitsTest {
         requestBytes.addAndGet(ANSWER_BYTES); // for the large value
         put("a", LARGE);
         Scope other = new Scope();
-        assertThat(unread.add(ClientConnection.of(new EmbeddedChannel()), other, ANSWER_BYTES))
-                .isNotNull();
+        Ledgers.exhaust(unread.ledger(), other);
         PutRequest replace = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("a"))
                 .setPrevKv(true)
@@ -439,7 +434,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void anExecutedWriteWhoseAnswerDoesNotFitHasAnUnknownOutcome() {
+    void anAnswerThatHadRoomIsNeverRefused() {
         put("a", LARGE.substring(0, 10_000));
         etcd.store.holdAnswers();
         PutRequest replace = PutRequest.newBuilder()
@@ -449,23 +444,61 @@ class ClientLimitsTest {
         var executed = CompletableFuture.supplyAsync(() -> client.kv().put(replace));
         Await.until("the write is executed", Duration.ofMinutes(2), () -> etcd.store.heldAnswers() > 0);
         Scope other = new Scope();
-        assertThat(unread.add(ClientConnection.of(new EmbeddedChannel()), other, ANSWER_BYTES))
-                .isNotNull();
+        Ledgers.exhaust(unread.ledger(), other);
         etcd.store.answer();
-        assertThatThrownBy(executed::join).hasMessageEndingWith("UNAVAILABLE: etcdserver: request timed out");
+        assertThat(executed.join().getPrevKv().getValue().size()).isEqualTo(10_000);
+        other.end();
+    }
+
+    /** The first key of a range has no estimate, so its answer has no reservation. */
+    @Test
+    void anExecutedWriteWhoseAnswerDoesNotFitHasAnUnknownOutcome() {
+        put("a", LARGE.substring(0, 10_000));
+        Scope other = new Scope();
+        Ledgers.exhaust(unread.ledger(), other);
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder().getRequestPutBuilder().setKey(ByteString.copyFromUtf8("b"));
+        txn.addSuccessBuilder()
+                .getRequestRangeBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setRangeEnd(ByteString.copyFromUtf8("z"))
+                .setLimit(1);
+        assertThatThrownBy(() -> client.kv().txn(txn.build()))
+                .hasMessageEndingWith("UNAVAILABLE: etcdserver: request timed out");
         other.end();
     }
 
     @Test
     void aBurstOfLargeRequestsAndAnswersWaitsForRoom() throws Exception {
         requestBytes.set(3 << 20);
+        put("b", ByteString.EMPTY); // the client learns the limit for its calls
         var kv = KVGrpc.newFutureStub(client.channel());
         PutRequest replace = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("a"))
                 .setValue(LARGE.substring(0, 250_000))
                 .setPrevKv(true)
                 .build();
+        Scope others = new Scope();
+        Ledgers.occupy(requests, others);
+        long before = etcd.store.status().revision();
         var puts = IntStream.range(0, 200).mapToObj(_ -> kv.put(replace)).toList();
+        Await.until(
+                "all open requests wait",
+                Duration.ofMinutes(2),
+                () -> requests.waits().waiting() == CALLS || puts.getFirst().isDone());
+        try (EtcdConnection second = new EtcdConnection(etcd.port)) {
+            assertThat(second.kv()
+                            .range(RangeRequest.newBuilder()
+                                    .setKey(replace.getKey())
+                                    .build())
+                            .getHeader()
+                            .getRevision())
+                    .isEqualTo(before);
+        }
+        assertThat(requests.used() - requests.limit())
+                .as("only their first windows have arrived")
+                .isBetween(1L, (long) CALLS * Http2Intake.FIRST_WINDOW);
+        others.end();
         Set<Long> revisions = new HashSet<>();
         for (var put : puts) {
             revisions.add(put.get().getHeader().getRevision());
@@ -478,7 +511,7 @@ class ClientLimitsTest {
         Await.until(
                 "an answer waits for room",
                 Duration.ofMinutes(2),
-                () -> unread.room().waiting() > 0);
+                () -> unread.ledger().waits().waiting() > 0);
     }
 
     @Test
@@ -493,7 +526,7 @@ class ClientLimitsTest {
                     .setKey(ByteString.copyFromUtf8("large"))
                     .build();
             stalled.sendRequest(stalled.begin("etcdserverpb.KV/Range"), range.toByteArray());
-            while (unread.bytes() == 0) {
+            while (unread.ledger().used() == 0) {
                 Await.nextCheck();
             }
             put("a", LARGE);

@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.admission.Ledger;
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.cluster.Await;
@@ -10,7 +11,6 @@ import dev.paxoskv.node.network.OneConnection;
 import dev.paxoskv.node.network.RawHttp2;
 import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.replica.space.SpaceStatus;
-import dev.paxoskv.node.scope.Budget;
 import io.vertx.core.http.HttpVersion;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,8 +36,8 @@ class RoutingTest {
     private static final String NEEDS_LEADER = "Grpc-Metadata-hasleader: true";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final Budget arriving = new Budget(32 << 20);
-    private final UnreadAnswers unread = new UnreadAnswers(8 << 20, () -> 0);
+    private final Ledger arriving = new Ledger(() -> 24 << 20, () -> 24 << 20, () -> 0);
+    private final UnreadAnswers unread = new UnreadAnswers(() -> 8 << 20, () -> 0);
     private final List<OneConnection> clients = new ArrayList<>();
     private LocalEtcd etcd;
 
@@ -47,14 +47,17 @@ class RoutingTest {
     }
 
     private void start(Duration arrival) throws IOException {
-        etcd = new LocalEtcd(new ClientLimits(
-                100, 20, 100, 10, 100, 1000, PATIENCE, new MemoryLimits(arriving, arrival, unread, 4 << 20)));
+        etcd = new LocalEtcd(
+                new ClientLimits(100, 20, 100, 10, 100, 1000, PATIENCE, new MemoryLimits(arriving, arrival, unread)));
     }
 
     @AfterEach
     void stop() {
         clients.forEach(OneConnection::close);
-        Await.until("all memory is released", PATIENCE, () -> arriving.used() + unread.bytes() == 0);
+        Await.until(
+                "all memory is released",
+                PATIENCE,
+                () -> arriving.used() + unread.ledger().used() == 0);
         etcd.close();
     }
 
@@ -191,9 +194,10 @@ class RoutingTest {
             int stream = client.beginPost("/v3/kv/range");
             client.sendBody(stream, KEY);
             client.awaitAnswer();
-            assertThat(unread.bytes()).isBetween(300_000L, 400_000L);
+            assertThat(unread.ledger().used()).isBetween(300_000L, 400_000L);
             client.widenAndReset(stream);
-            Await.until("the answer is released", PATIENCE, () -> unread.bytes() == 0);
+            Await.until(
+                    "the answer is released", PATIENCE, () -> unread.ledger().used() == 0);
             client.getAndReset("/health");
             client.get("/health");
             client.awaitAnswer();

@@ -173,15 +173,15 @@ class AuthResourcesTest extends HttpTestBase {
     @Test
     void theBodiesOfLoginsCountAsArrivingRequests() throws IOException {
         assertProblem(jsonRequest().body("x".repeat(1 << 20)).post(AUTH + "/login"), 413, "too_large");
-        long free = bodies.memory().requests().left();
+        long used = bodies.memory().requests().used();
         String head = "POST /api/v1/auth/login HTTP/1.1\r\nHost: x\r\nContent-Length: 10000\r\n\r\n";
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
             socket.getOutputStream().write((head + "x".repeat(9000)).getBytes(UTF_8));
-            while (bodies.memory().requests().left() > free - 9000) {
+            while (bodies.memory().requests().used() < used + 9000) {
                 Await.nextCheck();
             }
         }
-        while (bodies.memory().requests().left() < free) {
+        while (bodies.memory().requests().used() > used) {
             Await.nextCheck();
         }
         Response asked = raw().send(

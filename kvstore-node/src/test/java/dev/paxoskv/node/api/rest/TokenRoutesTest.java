@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.admission.Ledgers;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.scope.Scope;
@@ -141,9 +142,7 @@ class TokenRoutesTest extends HttpTestBase {
     @Test
     void aBodyThatIsRejectedForLackOfMemoryWasNotExecuted() {
         Scope others = new Scope();
-        assertThat(others.take(
-                        budget.memory().requests(), budget.memory().requests().left()))
-                .isTrue();
+        Ledgers.exhaust(budget.memory().requests(), others);
         try {
             Response answer = request().body("x").put("/kvstore/a?token=2");
             assertThat(answer.statusCode()).isEqualTo(503);

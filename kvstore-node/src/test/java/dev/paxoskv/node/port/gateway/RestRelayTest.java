@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.UnreadAnswers;
-import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.tls.NodeTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.DefaultEventLoop;
@@ -30,8 +29,7 @@ class RestRelayTest {
             Body body = new Body(new CompletableFuture<>());
             DefaultHttpRequest put = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.PUT, "/api/v1/kv/k");
             loop.execute(() -> new RestRelay(
-                            NodeTls.OFF,
-                            new MemoryLimits(new Budget(1 << 20), MemoryLimits.ARRIVAL, new UnreadAnswers(), 0))
+                            NodeTls.OFF, new MemoryLimits(() -> 1 << 20, MemoryLimits.ARRIVAL, new UnreadAnswers()))
                     .answer(put, new byte[0], client, new HttpAnswer(client, body)));
 
             JsonNode problem = new ObjectMapper().readTree(body.text().get(1, TimeUnit.MINUTES));

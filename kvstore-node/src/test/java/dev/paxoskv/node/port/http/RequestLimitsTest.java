@@ -11,6 +11,7 @@ import dev.paxoskv.node.api.rest.RawHttp;
 import dev.paxoskv.node.api.rest.request.BodyBudget;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.HttpChannels;
+import dev.paxoskv.node.scope.Scope;
 import io.netty.channel.socket.SocketChannel;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -124,8 +125,11 @@ class RequestLimitsTest {
     void limitsTheTotalMemoryOfIncompleteHeads() throws Exception {
         BodyBudget arriving = start(Duration.ofMinutes(1));
         String beginning = "GET /" + "x".repeat(MEMORY * 2 / 3);
+        for (int half = 0; half < 2; half++) { // reservations leave only the spare pool
+            arriving.memory().requests().claim(half, new Scope()).occupy(MEMORY / 2);
+        }
         send(beginning);
-        while (arriving.memory().requests().left() == MEMORY) {
+        while (arriving.memory().requests().used() <= MEMORY) {
             Await.nextCheck();
         }
         assertThat(send(beginning).getInputStream().read()).isNegative();

@@ -2,7 +2,6 @@ package dev.paxoskv.node.api.rest.request;
 
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.UnreadAnswers;
-import dev.paxoskv.node.scope.Budget;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
@@ -16,7 +15,7 @@ public final class BodyBudget {
     }
 
     public BodyBudget(long bytes, Duration arrival) {
-        memory = new MemoryLimits(new Budget(bytes), arrival, new UnreadAnswers(), MemoryLimits.forJson());
+        memory = new MemoryLimits(() -> bytes, arrival, new UnreadAnswers());
     }
 
     public MemoryLimits memory() {

@@ -54,7 +54,7 @@ public final class BodyReader {
         this.rejected = rejected;
         scope = call.child();
         connection = ClientConnection.of(HttpChannels.of(request.connection()));
-        body = new ArrivingBody(connection, scope, budget.memory(), limit, announcedLength());
+        body = new ArrivingBody(connection, request.streamId(), scope, budget.memory(), limit, announcedLength());
     }
 
     /** Starts to read. */

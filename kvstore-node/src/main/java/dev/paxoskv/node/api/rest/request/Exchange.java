@@ -65,7 +65,7 @@ public final class Exchange {
         context.on(this::onEventLoop)
                 .from(request.remoteAddress())
                 .within(scope)
-                .in(connection.rooms(scope, budget.memory()));
+                .in(connection.beginCall(request.streamId(), scope, budget.memory()));
         routing.put(KEY, this).addEndHandler(_ -> scope.end());
     }
 

@@ -1,0 +1,115 @@
+package dev.paxoskv.node.admission;
+
+import dev.paxoskv.node.scope.Scope;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The claims of one call in the {@link Ledger}s of its port. One step of the call at a time may reserve. */
+public final class CallMemory {
+    /** The size of the parts of a stream while memory is plentiful. */
+    public static final int LARGEST_PART = 1 << 20;
+
+    private static final int SMALLEST_PART = 32 << 10;
+
+    final ClientConnection connection;
+    final Ledger.Claim answer;
+
+    private final Scope call;
+    private final MemoryLimits memory;
+    private volatile boolean hasReserved;
+
+    /** Ends only this call, and drops its unread bytes; null if that needs the end of the connection. */
+    volatile @Nullable Runnable abort;
+
+    CallMemory(ClientConnection connection, Scope call, MemoryLimits memory) {
+        this.connection = connection;
+        this.call = call;
+        this.memory = memory;
+        answer = memory.answers().ledger().claim(connection, call);
+    }
+
+    /** Counts a decoded request until it has a result, so that the port reads no faster than the node works. */
+    public void holdRequest(long bytes, CompletableFuture<?> result) {
+        if (bytes > Http2Intake.SMALL) {
+            Scope held = call.child();
+            memory.requests().claim(connection, held).occupy(bytes);
+            var _ = result.whenComplete((_, _) -> held.end());
+        }
+    }
+
+    /**
+     * Reserves memory for the answer or its next part, and returns whether it is free now.
+     *
+     * @param retry otherwise runs on the event loop when it is, unless the call has ended; it must reserve again
+     */
+    public boolean reserveAnswer(long bytes, Runnable retry) {
+        if (!UnreadAnswers.isLarge(bytes)) {
+            releaseAnswer();
+            return true;
+        }
+        hasReserved = true;
+        return answer.reserve(bytes, () -> later(retry));
+    }
+
+    /**
+     * The same for events. No request shows that their client runs, so while a quarter of the memory is in use, it must first
+     * answer a ping. Otherwise one large put would give all memory to suspended watchers.
+     */
+    public boolean reserveEvents(long bytes, Runnable retry) {
+        Http2Intake intake = connection.intake();
+        Ledger ledger = memory.answers().ledger();
+        if (intake != null
+                && !hasReserved
+                && UnreadAnswers.isLarge(bytes)
+                && ledger.used() > ledger.limit() / 4
+                && !intake.pings().wasJustAnswered()) {
+            hasReserved = true; // the retry needs no second ping, however late its turn is
+            later(() -> intake.pings().send(call, retry));
+            return false;
+        }
+        return reserveAnswer(bytes, retry);
+    }
+
+    private void later(Runnable task) {
+        connection.later(() -> {
+            if (!call.hasEnded()) {
+                task.run();
+            }
+        });
+    }
+
+    /** Corrects a reservation to the size of an answer that cannot wait any more, because its write was executed. */
+    public void correctAnswer(long bytes) {
+        if (hasReserved) {
+            answer.occupy(bytes);
+        }
+    }
+
+    /** Ends the reservation before the call ends. Unread bytes keep counting. */
+    public void releaseAnswer() {
+        if (hasReserved) {
+            hasReserved = false;
+            answer.release();
+        }
+    }
+
+    /** The size for the next part of a stream. It falls as the memory fills, so that many streams can be open at once. */
+    public int partBytes() {
+        Ledger ledger = memory.answers().ledger();
+        return Math.clamp((ledger.free() - ledger.limit() / 2) / 16, SMALLEST_PART, LARGEST_PART);
+    }
+
+    /**
+     * Counts bytes that are about to be sent. Those that had a reservation are never rejected.
+     *
+     * @return a child of the owner, to end when the client has read them; null if they are rejected or the owner has ended
+     */
+    public @Nullable Scope countUnread(Scope owner, long bytes) {
+        return memory.answers().add(this, owner, bytes);
+    }
+
+    /** Lets the node end this call alone if its client stops reading. */
+    public void abortWith(Runnable reset) {
+        abort = reset;
+    }
+}

@@ -1,0 +1,140 @@
+package dev.paxoskv.node.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.node.scope.Scope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rule for memory. A client never finishes unless the test ends its call. */
+class LedgerTest {
+    private static final int MB = 1 << 20;
+    private static final int LIMIT = 64 * MB;
+
+    private final Ledger ledger = new Ledger(() -> LIMIT, () -> LIMIT / 4, () -> 0);
+    private final List<Call> holders = new ArrayList<>();
+
+    private final class Call {
+        final Scope scope = new Scope();
+        final Ledger.Claim claim;
+        final Object client;
+        final int bytes;
+
+        Call(Object client, int bytes) {
+            this.client = client;
+            this.bytes = bytes;
+            claim = ledger.claim(client, scope);
+            if (claim.reserve(bytes, () -> holders.add(this))) {
+                holders.add(this);
+            }
+        }
+
+        void end() {
+            holders.remove(this);
+            scope.end();
+        }
+    }
+
+    private void hoard(int clients, int calls, int bytes) {
+        IntStream.range(0, clients * calls).forEach(i -> {
+            var _ = new Call(i / calls, bytes);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, 25000000", "2, 1, 100000000", "5, 120, 1000000", "1000, 1, 1000000", "1, 10000, 100000"})
+    void clientsThatNeverFinishLeaveRoomForANeighbor(int clients, int calls, int bytes) {
+        hoard(clients, calls, bytes);
+        assertThat(ledger.waits().waiting()).isPositive();
+        assertThat(holders)
+                .contains(new Call("neighbor", 100_000), new Call("neighbor", 100_000), new Call("neighbor", 100_000));
+    }
+
+    @Test
+    void oneClientCanUseThreeQuartersAndStillMakeSmallCalls() {
+        hoard(1, 100, MB);
+        assertThat(ledger.used()).isEqualTo(49L * MB);
+        assertThat(holders).contains(new Call(0, 100_000), new Call("other", 8 * MB));
+        assertThat(ledger.largestHolder()).isEqualTo(new Ledger.Holder("0", 49L * MB + 100_000));
+    }
+
+    @Test
+    void bytesCountOnceAtTheirTrueSize() {
+        Call list = new Call("lister", 100 * MB);
+        assertThat(list.claim.charge(list.scope).set(99 * MB)).isTrue();
+        assertThat(ledger.used()).isEqualTo(100 * MB);
+        list.claim.release();
+        assertThat(ledger.used()).isEqualTo(99 * MB);
+    }
+
+    @Test
+    void onlyBytesWithoutAReservationAreRefused() {
+        Call call = new Call("client", MB);
+        Ledgers.exhaust(ledger, new Scope());
+        Ledger.Charge charge = call.claim.charge(call.scope);
+        assertThat(charge.set(4 * MB)).isTrue();
+        assertThat(charge.set(4 * MB + 1)).isFalse();
+        assertThat(ledger.claim("client", call.scope).charge(call.scope).set(1)).isFalse();
+    }
+
+    @Test
+    void theFirstWindowsOfWaitingRequestsBlockNoReservation() {
+        Scope others = new Scope();
+        Ledgers.occupy(ledger, others);
+        for (int i = 0; i < 2000; i++) {
+            Call waiting = new Call(i, MB);
+            var _ = waiting.claim.charge(waiting.scope).set(64 << 10);
+        }
+        assertThat(ledger.used()).isBetween(ledger.capacity() - MB, ledger.capacity());
+        others.end();
+        assertThat(holders).hasSizeGreaterThan(60);
+    }
+
+    @Test
+    void aStreamKeepsItsRoomForALargerPart() {
+        Call stream = new Call(0, 100_000);
+        hoard(1, 100, MB);
+        assertThat(stream.claim.reserve(2 * MB, () -> {})).isTrue();
+        assertThat(stream.claim.reserve(20 * MB, () -> {})).isFalse();
+    }
+
+    @Test
+    void aLargeClaimDoesNotStarveAmongSmallOnes() {
+        hoard(100, 1, MB);
+        Call list = new Call("lister", 30 * MB);
+        for (int i = 0; i < 100 && !holders.contains(list); i++) {
+            Call done = holders.getFirst();
+            done.end();
+            var _ = new Call(done.client, MB);
+        }
+        assertThat(holders).contains(list);
+    }
+
+    @Test
+    void theLimitHoldsAndEveryClaimIsGrantedOrCanceled() {
+        for (int seed = 0; seed < 50; seed++) {
+            Random dice = new Random(seed);
+            List<Call> all = new ArrayList<>();
+            for (int step = 0; step < 300; step++) {
+                all.add(new Call(dice.nextInt(8), dice.nextInt(1, 1 << dice.nextInt(12, 26))));
+                all.get(dice.nextInt(all.size())).end();
+                assertThat(ledger.used())
+                        .as("seed %d", seed)
+                        .isLessThan(LIMIT)
+                        .isEqualTo(
+                                holders.stream().mapToLong(call -> call.bytes).sum());
+            }
+            while (!holders.isEmpty()) {
+                holders.getFirst().end();
+            }
+            assertThat(all).as("seed %d", seed).allMatch(call -> call.scope.hasEnded());
+            assertThat(ledger.used() + ledger.waits().waiting()).isZero();
+            assertThat(ledger.largestHolder().client()).isEmpty();
+        }
+    }
+}
