@@ -72,7 +72,7 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
         key = http2.connection().newKey();
         limits = new StreamLimits(connection, http2, memory);
         pings = new Pings(connection, http2);
-        window = new ReceiveWindow(refills ? ReceiveWindow.USUAL : 0, System.nanoTime());
+        window = new ReceiveWindow(System.nanoTime());
         turns = new ReadTurns(connection, limits::slowsDown);
         http2.connection().addListener(new Ends());
         http2.decoder().frameListener(this);
@@ -148,9 +148,7 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
             boolean isLast)
             throws Http2Exception {
         current = id;
-        if (refills && addedWindow == 0) {
-            resizeWindow();
-        }
+
         if (find(id) == null) {
             if (isCompressed(headers.get(GRPC_ENCODING))
                     || isCompressed(headers.get(HttpHeaderNames.CONTENT_ENCODING))) {
@@ -205,11 +203,9 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
         if (isDistant && sending.bounds.expected() > FIRST_WINDOW / 2) {
             limits.widenFirstWindow();
         }
-        resizeWindow();
-    }
 
-    private void resizeWindow() {
-        int wanted = window.bytes(pings.roundTrip(), memory.requests().spareOfEach());
+        int wanted = window.bytes(
+                pings.roundTrip(), sending.bounds.missing(), memory.requests().spareOfEach());
         if (wanted != addedWindow) {
             widen(http2.connection().connectionStream(), wanted - addedWindow);
             addedWindow = wanted;

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.admission;
 
-import dev.paxoskv.node.memory.MemoryPlan;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -8,8 +7,6 @@ import java.util.concurrent.TimeUnit;
  * bandwidth-delay product. More does harm: it delays keepalives on a slow link, and the node cannot stop those bytes. Pure.
  */
 final class ReceiveWindow {
-    /** Enough for a client that is near. */
-    static final int USUAL = MemoryPlan.ofProcess().scaled(512 << 10);
 
     static final int LARGEST = 8 << 20;
 
@@ -19,18 +16,19 @@ final class ReceiveWindow {
     private static final int PERIODS_IN_SECOND = 4;
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1) / PERIODS_IN_SECOND;
 
-    /** Netty refills a window when half of it is used, so this serves 64 MB a second. */
-    private static final int NANOS_PER_BYTE = 8;
+    /** A burst is shorter than a period, and Netty refills a window only when half of it is used. */
+    private static final int ROUND_TRIPS = 32;
+
+    /** A client that is near still waits this long for a busy event loop. */
+    private static final double LEAST_SECONDS = 0.016;
 
     private static final int STEP_BYTES = 32 << 10;
 
-    private final int least;
     private long begun;
     private long ofPeriod;
     private long ofLastPeriod;
 
-    ReceiveWindow(int least, long now) {
-        this.least = least;
+    ReceiveWindow(long now) {
         begun = now;
     }
 
@@ -46,13 +44,16 @@ final class ReceiveWindow {
     }
 
     /**
-     * The bytes beyond the default window of HTTP/2: what the client sends in a second, if its distance needs that.
+     * The bytes beyond the default window of HTTP/2: what the client sends in some round trips, and at most in a second. A
+     * client that is near also gets the rest of its message, which leaves it no window that it does not use.
      *
      * @param roundTrip in nanoseconds; 0 if it is unknown
      * @param spare the memory for bytes of this client that have no reservation
      */
-    int bytes(long roundTrip, long spare) {
-        int most = Math.clamp(Math.min(roundTrip / NANOS_PER_BYTE, spare / 2), USUAL, LARGEST);
-        return Math.clamp(PERIODS_IN_SECOND * Math.max(ofPeriod, ofLastPeriod), least, most);
+    int bytes(long roundTrip, long restOfMessage, long spare) {
+        double seconds = roundTrip == 0 ? 1 : Math.clamp(ROUND_TRIPS * roundTrip / 1e9, LEAST_SECONDS, 1);
+        long wanted = (long) (seconds * PERIODS_IN_SECOND * Math.max(ofPeriod, ofLastPeriod));
+        boolean isNear = roundTrip > 0 && roundTrip < DISTANT_NANOS;
+        return Math.clamp(Math.min(isNear ? Math.max(wanted, restOfMessage) : wanted, spare / 2), 0, LARGEST);
     }
 }

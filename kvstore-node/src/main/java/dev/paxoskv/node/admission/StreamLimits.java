@@ -74,7 +74,8 @@ final class StreamLimits {
 
     /** Whether more first windows of this connection would only use memory that is scarce. */
     boolean lacksFirstWindows() {
-        return connection.arrivals().areWaiting()
+        return http2.decoder().flowController().initialWindowSize() > Http2Intake.SMALL
+                && connection.arrivals().areWaiting()
                 && !connection.arrivals().haveRoom()
                 && memory.requests().lacksSpare();
     }

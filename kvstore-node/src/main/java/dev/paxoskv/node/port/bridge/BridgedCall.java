@@ -30,6 +30,9 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
     private static final int PREFIX_BYTES = 5;
     private static final int ENOUGH_BYTES = 32 << 10;
 
+    /** The approximate heap of the objects around a message that waits. */
+    private static final int OBJECT_BYTES = 512;
+
     /** A request, and its size on the network. */
     record Received<Q>(int bytes, Q message) {}
 
@@ -47,7 +50,7 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
     private boolean closed;
     private boolean gone;
     private volatile int readyBytes = ENOUGH_BYTES;
-    private volatile boolean writable = true;
+
     private volatile boolean canceled;
 
     BridgedCall(
@@ -139,16 +142,17 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
     @Override
     public void sendMessage(A message) {
         int bytes = ((MessageLite) message).getSerializedSize() + PREFIX_BYTES;
-        unwritten.addAndGet(bytes);
+        unwritten.addAndGet((long) bytes + OBJECT_BYTES);
         ifOpen(() -> {
             bridge.sendMessage(message);
-            unwritten.addAndGet(-bytes);
-            checkReady();
+            if (!method.getType().serverSendsOneMessage()) {
+                connection.whenSent(http.streamId(), () -> sent(bytes));
+            }
         });
     }
 
-    private void checkReady() {
-        writable = bridge.isReady();
+    private void sent(int bytes) {
+        unwritten.addAndGet(-((long) bytes + OBJECT_BYTES));
         if (isReady() && isOpen()) {
             context.run(service::onReady);
         }
@@ -161,7 +165,7 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public boolean isReady() {
-        return writable && !canceled && unwritten.get() < readyBytes;
+        return !canceled && unwritten.get() < readyBytes;
     }
 
     @Override
@@ -201,11 +205,6 @@ final class BridgedCall<Q, A> extends ServerCall<Q, A> {
             if (isOpen()) {
                 context.run(service::onHalfClose);
             }
-        }
-
-        @Override
-        public void onReady() {
-            ifOpen(BridgedCall.this::checkReady);
         }
     }
 }

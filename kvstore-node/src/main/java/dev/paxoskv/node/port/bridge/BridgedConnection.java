@@ -12,6 +12,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Stream;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
@@ -30,6 +33,7 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
     private static final int UNCOUNTED_BYTES = 64;
 
     private final HttpConnection http;
+    private final Http2Connection http2;
     private final EventLoop loop;
     private final Attributes attributes;
     private final Set<BridgedCall<?, ?>> calls = new HashSet<>();
@@ -39,6 +43,7 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
 
     private BridgedConnection(HttpServerRequest first, Channel channel) {
         http = first.connection();
+        http2 = channel.pipeline().get(Http2ConnectionHandler.class).connection();
         loop = channel.eventLoop();
         EventLoops.adopt(loop);
         scope = ClientConnection.of(channel).scope();
@@ -64,6 +69,16 @@ final class BridgedConnection extends ChannelInboundHandlerAdapter {
 
     Attributes attributes() {
         return attributes;
+    }
+
+    /** Runs a task when all that was written to a stream is on its way to the socket. */
+    void whenSent(int id, Runnable task) {
+        Http2Stream stream = http2.stream(id);
+        if (stream != null && http2.remote().flowController().hasFlowControlled(stream)) {
+            http2.remote().flowController().addFlowControlled(stream, new WriteBarrier(() -> loop.execute(task)));
+        } else {
+            task.run();
+        }
     }
 
     /** Returns the scope of a new call. */

@@ -17,6 +17,7 @@ import java.util.Optional;
  */
 public abstract class ChunkedAnswer<T> {
     private final Exchange exchange;
+    private final ChunkWriter writer;
     private final Parts<T> parts;
     private final String contentType;
 
@@ -24,6 +25,7 @@ public abstract class ChunkedAnswer<T> {
         this.exchange = exchange;
         this.parts = parts;
         this.contentType = contentType;
+        writer = new ChunkWriter(exchange);
     }
 
     /** Returns the bytes of the next part. */
@@ -61,19 +63,19 @@ public abstract class ChunkedAnswer<T> {
             exchange.context().ended(Outcome.OK);
             response.end(bytes);
         } else {
-            response.write(bytes);
-            continueWhenWritable(response);
+            writer.write(bytes);
+            continueWhenWritable();
         }
     }
 
-    private void continueWhenWritable(HttpServerResponse response) {
+    private void continueWhenWritable() {
         long patience = patienceMillis();
         if (patience <= 0) {
             cutOff();
-        } else if (response.writeQueueFull()) {
+        } else if (!writer.isReady()) {
             Scope timer =
                     exchange.scope().schedule(exchange.connection().loop(), Duration.ofMillis(patience), this::cutOff);
-            response.drainHandler(_ -> {
+            writer.onReady(() -> {
                 if (timer.end()) {
                     exchange.onEventLoop(this::next);
                 }

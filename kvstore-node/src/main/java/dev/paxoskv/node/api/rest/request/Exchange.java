@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.request;
 
+import dev.paxoskv.node.admission.CallMemory;
 import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.CredentialCheck;
 import dev.paxoskv.node.network.HttpChannels;
@@ -45,6 +46,7 @@ public final class Exchange {
     private final RequestContext context;
     private final ClientConnection connection;
     private final Scope scope;
+    private final CallMemory memory;
     private volatile @Nullable Problem lapse;
     private boolean onlyReads;
     private boolean textErrors;
@@ -62,10 +64,11 @@ public final class Exchange {
         connection = ClientConnection.of(HttpChannels.of(request.connection())).reportingTo(services.rejections());
         // Vert.x does not report each end, such as that of a response that closes its connection
         scope = connection.scope().onEnd(this::ended);
+        memory = connection.beginCall(request.streamId(), scope, budget.memory());
         context.on(this::onEventLoop)
                 .from(request.remoteAddress())
                 .within(scope)
-                .in(connection.beginCall(request.streamId(), scope, budget.memory()));
+                .in(memory);
         routing.put(KEY, this).addEndHandler(_ -> scope.end());
     }
 
@@ -80,6 +83,10 @@ public final class Exchange {
     /** Ends with the response, or when the client disconnects. */
     public Scope scope() {
         return scope;
+    }
+
+    CallMemory memory() {
+        return memory;
     }
 
     public ClientConnection connection() {

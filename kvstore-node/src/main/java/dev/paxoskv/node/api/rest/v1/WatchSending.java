@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.rest.v1;
 
 import dev.paxoskv.node.admission.CredentialCheck;
+import dev.paxoskv.node.api.rest.request.ChunkWriter;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.scope.PeriodicTasks;
@@ -13,6 +14,7 @@ import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +30,7 @@ final class WatchSending implements Subscription.Client<Void> {
 
     private final Exchange exchange;
     private final HttpServerResponse response;
+    private final ChunkWriter writer;
     private final Services services;
     private final Subscription<Void> subscription;
     private final CredentialCheck.Pass pass;
@@ -41,6 +44,7 @@ final class WatchSending implements Subscription.Client<Void> {
         this.exchange = exchange;
         this.services = services;
         response = exchange.response();
+        writer = new ChunkWriter(exchange);
         subscription = services.watching().open(exchange.context(), exchange::onEventLoop, this);
         pass = exchange.endsWithCredentials(this::interrupt);
     }
@@ -66,8 +70,8 @@ final class WatchSending implements Subscription.Client<Void> {
                 .putHeader(HttpHeaderNames.CONTENT_TYPE, "text/event-stream")
                 .putHeader(HttpHeaderNames.CACHE_CONTROL, "no-store")
                 .putHeader("X-Accel-Buffering", "no") // nginx would hold events back
-                .putHeader("X-KV-Revision", Long.toString(storeRevision))
-                .drainHandler(_ -> subscription.send());
+                .putHeader("X-KV-Revision", Long.toString(storeRevision));
+        writer.onReady(subscription::send);
         services.status()
                 .genesis()
                 .ifPresent(genesis ->
@@ -95,7 +99,7 @@ final class WatchSending implements Subscription.Client<Void> {
 
     @Override
     public boolean isReady() {
-        return !exchange.isOver() && pass.check() && !response.writeQueueFull();
+        return !exchange.isOver() && pass.check() && writer.isReady();
     }
 
     @Override
@@ -115,16 +119,16 @@ final class WatchSending implements Subscription.Client<Void> {
         quiet = false;
         RevisionEvent event = large == null ? new RevisionEvent(revision, subscription.timeOf(revision)) : large;
         large = last ? null : event;
-        response.write(event.add(changes, last));
+        writer.write(event.add(changes, last));
     }
 
     @Override
     public void progress(long id, long revision) {
         asked = false;
-        response.write(
+        writer.write(Buffer.buffer(
                 revision == 0
                         ? ":\n\n"
-                        : "event: progress\nid: " + revision + "\ndata: {\"revision\":\"" + revision + "\"}\n\n");
+                        : "event: progress\nid: " + revision + "\ndata: {\"revision\":\"" + revision + "\"}\n\n"));
     }
 
     @Override
