@@ -106,7 +106,10 @@ public final class Maintenance {
                     handle.header().genesis().cluster(),
                     handle.header().revision(),
                     new Parts<>(
-                            access, request.withoutClass(), Parts.Source.ofSize(CallMemory.LARGEST_PART, () -> Optional.ofNullable(stream.next())), handle::close));
+                            access,
+                            request.withoutClass(),
+                            Parts.Source.ofSize(CallMemory.LARGEST_PART, () -> Optional.ofNullable(stream.next())),
+                            handle::close));
         });
     }
 
