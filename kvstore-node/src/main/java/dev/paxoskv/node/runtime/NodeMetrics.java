@@ -5,6 +5,7 @@ import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.port.EtcdStatusMetrics;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicaListener;
 import dev.paxoskv.node.replica.ReplicatedStore;
@@ -17,6 +18,8 @@ import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.transport.TransportListener;
 import dev.paxoskv.node.watch.Watches;
@@ -47,6 +50,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     private final Map<String, AtomicLong> events = new ConcurrentHashMap<>();
     private final MeterRegistry registry;
     private final EtcdMetrics etcd;
+    private final EtcdStatusMetrics etcdStatus = new EtcdStatusMetrics();
     private final Timer journalSync;
     private final Counter journalBytes;
     private final DistributionSummary journalRecords;
@@ -151,6 +155,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         gauge(status, "paxoskv.stored.bytes", "Size of the data directory", each -> (double) each.storedBytes());
         watchSpace(() -> status.get().space());
         watchDeprecated(status);
+        etcd.include(() -> etcdStatus.families(status.get()));
     }
 
     private void watchDeprecated(Supplier<NodeStatus> status) {
@@ -317,6 +322,11 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
             leaderChanges.increment();
             etcd.leaderChanged();
         }
+    }
+
+    @Override
+    public void executed(Operation command, Reply reply) {
+        etcdStatus.executed(reply);
     }
 
     @Override

@@ -44,6 +44,7 @@ record ReplicaEvents(
     @Override
     public void executed(Operation command, Reply reply) {
         chronicle.executed(command, reply);
+        metrics.executed(command, reply);
     }
 
     @Override

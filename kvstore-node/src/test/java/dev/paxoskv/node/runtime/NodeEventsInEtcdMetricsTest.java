@@ -2,13 +2,17 @@ package dev.paxoskv.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.transport.TransportListener.Drop;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the events of a node reach the metrics with etcd's names. */
@@ -42,6 +46,28 @@ class NodeEventsInEtcdMetricsTest {
                         "etcd_network_peer_sent_failures_total{To=\"ab\",} 4.0",
                         "etcd_network_peer_round_trip_time_seconds_sum{To=\"ab\",} 0.5")
                 .noneMatch(line -> line.contains("_created"));
+    }
+
+    @Test
+    void theStatusAndTheAppliedWritesHaveTheNamesOfEtcd() {
+        LocalKeyValueService store = new LocalKeyValueService();
+        metrics.watch(store::status);
+        Operation put = Operation.Put.of(new byte[] {1}, new byte[0]);
+        Reply written = store.write(put).join();
+        metrics.executed(put, written);
+        metrics.executed(put, new Reply.TxnReply(3, true, List.of(written, new Reply.DeleteReply(3, 5, List.of()))));
+
+        assertThat(scrape().lines())
+                .contains(
+                        "etcd_server_version{server_version=\"3.7.0\",} 1.0",
+                        "etcd_cluster_version{cluster_version=\"3.7\",} 1.0",
+                        "etcd_server_id{server_id=\"c0ffee00000001\",} 1.0",
+                        "etcd_server_is_learner 0.0",
+                        "etcd_server_proposals_applied_total "
+                                + (double) store.status().appliedIndex(),
+                        "etcd_debugging_mvcc_current_revision 2.0",
+                        "etcd_mvcc_put_total 2.0",
+                        "etcd_mvcc_delete_total 1.0");
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * The metrics that the alerts and the dashboard of etcd-mixin query, with etcd's names and labels. They have a registry of their
@@ -61,6 +62,8 @@ public final class EtcdMetrics {
             .exponentialBuckets(0.0001, 2, 16)
             .register(registry);
 
+    private volatile Supplier<List<MetricFamilySamples>> further = List::of;
+
     private record Peer(
             Counter.Child sent, Counter.Child received, Counter.Child failures, Histogram.Child roundTrips) {}
 
@@ -78,6 +81,11 @@ public final class EtcdMetrics {
         return Histogram.build(name, "Time to write and sync a batch of the journal")
                 .exponentialBuckets(0.001, 2, 14)
                 .register(registry);
+    }
+
+    /** Sets the source of further metrics, which each scrape reads. */
+    public void include(Supplier<List<MetricFamilySamples>> source) {
+        further = source;
     }
 
     /** The metrics of the calls of clients. */
@@ -131,6 +139,7 @@ public final class EtcdMetrics {
         List<MetricFamilySamples> families = Collections.list(registry.metricFamilySamples());
         families.forEach(family -> family.samples.removeIf(sample -> sample.name.endsWith("_created")));
         families.addAll(families(state));
+        families.addAll(further.get());
         residentBytes()
                 .ifPresent(bytes -> families.add(
                         new GaugeMetricFamily("process_resident_memory_bytes", "Resident memory", (double) bytes)));
