@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * and REST.
  *
  * <p>{@link ClientLimits} has the limits.
- * Clients may send a ping every 5 s, even without active calls.
+ * Clients may send pings even without active calls.
  *
  * <p>Start it once, and call {@link #stop} at the end, before the store stops.
  * Thread-safe.
@@ -270,7 +270,8 @@ public final class EtcdServer {
                     .toList();
             GrpcMetrics calls = its.etcdMetrics.calls();
             WebPageGuard guard = new WebPageGuard(its.hosts, its.audit);
-            Probes probes = new Probes(its.services::status, its::exposition, its.services.workers());
+            Probes probes = new Probes(
+                    its.services::status, its.services.maintenance()::probe, its::exposition, its.services.workers());
             http = new HttpPort(
                     guard,
                     services.stream()

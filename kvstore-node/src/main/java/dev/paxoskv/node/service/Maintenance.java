@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 /** The store as a whole, and this node. */
 public final class Maintenance {
     private final Access access;
+    private final ProbeReads probes;
     private final SnapshotService snapshots;
     private final NodeAdmin node;
     private final Overview overview;
@@ -28,6 +29,7 @@ public final class Maintenance {
     Maintenance(Access access, SnapshotService snapshots, NodeAdmin node, Overview overview) {
         this.overview = overview;
         this.access = access;
+        probes = new ProbeReads(access.node(), Duration.ofNanos(access.turns().timeoutNanos()));
         this.snapshots = snapshots;
         this.node = node;
     }
@@ -70,6 +72,11 @@ public final class Maintenance {
     public NodeIdentity identity(RequestContext request) {
         access.rights(request).requireLogin();
         return node.identity();
+    }
+
+    /** Completes with whether this node can read within the timeout of requests. Needs no login, and reveals no data. */
+    public CompletableFuture<Boolean> probe(Consistency consistency) {
+        return probes.read(consistency);
     }
 
     /** Deletes the history below a revision, and completes with the revision of the store. The space is freed later. */

@@ -4,11 +4,14 @@ import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The HTTP endpoints of etcd for probes and monitoring tools.
@@ -68,6 +71,32 @@ public record EtcdProbe(boolean good, boolean json, String body) {
                                 : text(true, status));
             default -> Optional.empty();
         };
+    }
+
+    /**
+     * Makes the read that a check is named after, if this response to it is good. The status alone can be outdated for several
+     * election timeouts.
+     *
+     * @param reads completes with whether a read has succeeded
+     */
+    public CompletableFuture<EtcdProbe> confirmed(
+            String path,
+            Collection<String> excluded,
+            NodeStatus status,
+            Function<Consistency, CompletableFuture<Boolean>> reads) {
+        Consistency read = switch (path) {
+            case "/readyz" -> excluded.contains("linearizable_read") ? null : Consistency.LINEARIZABLE;
+            case "/readyz/linearizable_read" -> Consistency.LINEARIZABLE;
+            case "/readyz/serializable_read" -> Consistency.STALE;
+            // a restart would not help a node that loads or repairs its data
+            case "/livez/serializable_read" -> status.isReady() ? Consistency.STALE : null;
+            default -> null;
+        };
+        return !good || read == null
+                ? CompletableFuture.completedFuture(this)
+                : reads.apply(read)
+                        .thenApply(
+                                done -> done ? this : new EtcdProbe(false, false, "a read has failed or timed out\n"));
     }
 
     /** Whether the node is a member that does not vote. */

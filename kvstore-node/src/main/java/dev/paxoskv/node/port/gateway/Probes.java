@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.api.probes.EtcdProbe;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -17,10 +20,15 @@ import java.util.stream.Stream;
  * Answers probes, the checks of load balancers, and requests for metrics.
  *
  * @param status the state of the node
+ * @param reads completes with whether a read has succeeded
  * @param metrics all metrics in the text format of Prometheus; empty if nothing collects them yet
  * @param worker runs slow work
  */
-public record Probes(Supplier<NodeStatus> status, Supplier<Optional<String>> metrics, Executor worker) {
+public record Probes(
+        Supplier<NodeStatus> status,
+        Function<Consistency, CompletableFuture<Boolean>> reads,
+        Supplier<Optional<String>> metrics,
+        Executor worker) {
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
     void answer(HttpMethod method, String path, String query, HttpAnswer answer) {
@@ -32,24 +40,32 @@ public record Probes(Supplier<NodeStatus> status, Supplier<Optional<String>> met
             excluded.add(EtcdProbe.NO_SPACE);
             NodeStatus now = status.get();
             send(
-                    EtcdProbe.of(path, local, excluded, now).or(() -> EtcdProbe.of("/health", local, excluded, now)),
+                    EtcdProbe.of(path, local, excluded, now)
+                            .or(() -> EtcdProbe.of("/health", local, excluded, now))
+                            .map(probe -> probe.confirmed(path, excluded, now, reads)),
                     answer);
         } else if (!method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD)) {
             answer.sendText(405, "Method Not Allowed\n");
         } else if (path.equals("/metrics")) {
             sendMetrics(answer);
         } else {
-            send(EtcdProbe.of(path, local, excluded, status.get()), answer);
+            NodeStatus now = status.get();
+            send(
+                    EtcdProbe.of(path, local, excluded, now).map(probe -> probe.confirmed(path, excluded, now, reads)),
+                    answer);
         }
     }
 
-    private static void send(Optional<EtcdProbe> found, HttpAnswer answer) {
-        found.ifPresentOrElse(
-                probe -> answer.send(
+    private static void send(Optional<CompletableFuture<EtcdProbe>> found, HttpAnswer answer) {
+        if (found.isEmpty()) {
+            answer.sendText(404, "404 page not found\n");
+            return;
+        }
+        var _ = found.get()
+                .thenAccept(probe -> answer.send(
                         probe.good() ? 200 : 503,
                         probe.json() ? HttpAnswer.JSON : HttpAnswer.TEXT,
-                        probe.body().getBytes(UTF_8)),
-                () -> answer.sendText(404, "404 page not found\n"));
+                        probe.body().getBytes(UTF_8)));
     }
 
     /** The values that probes know need no escapes. */

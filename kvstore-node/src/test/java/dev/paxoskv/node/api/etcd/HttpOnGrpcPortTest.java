@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import io.etcd.jetcd.api.RangeRequest;
@@ -314,6 +315,19 @@ class HttpOnGrpcPortTest {
                             .getCount())
                     .isZero();
         }
+    }
+
+    @Test
+    void aCheckMakesItsReadAlthoughTheNodeBelievesInItsLeader() {
+        etcd.store.failWith(RequestException.Kind.NO_LEADER);
+        assertThat(List.of("/readyz", "/readyz/linearizable_read"))
+                .map(path -> get(path).statusCode())
+                .containsOnly(503);
+        assertThat(List.of("/readyz?exclude=linearizable_read", "/readyz/serializable_read", "/livez", "/health"))
+                .map(path -> get(path).statusCode())
+                .containsOnly(200);
+        etcd.store.failWith(null);
+        assertThat(get("/readyz").statusCode()).isEqualTo(200);
     }
 
     @Test

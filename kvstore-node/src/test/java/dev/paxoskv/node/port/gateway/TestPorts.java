@@ -9,6 +9,7 @@ import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the HTTP side of a port for tests that build their own gRPC server. */
@@ -20,7 +21,11 @@ public final class TestPorts {
                 new WebPageGuard(new KnownHosts(Set.of(), _ -> false), AuditLog.off()),
                 services,
                 rest,
-                new Probes(new LocalKeyValueService()::status, Optional::empty, Runnable::run),
+                new Probes(
+                        new LocalKeyValueService()::status,
+                        _ -> CompletableFuture.completedFuture(true),
+                        Optional::empty,
+                        Runnable::run),
                 new HttpLimits(new PortBudgets(10, 100, 10, MemoryLimits.ofPort()), 10, 1 << 20));
     }
 }
