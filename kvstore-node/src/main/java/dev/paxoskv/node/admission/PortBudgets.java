@@ -24,7 +24,8 @@ public final class PortBudgets {
     private static final long DRAIN_NANOS = 1_000_000_000;
 
     private static final Budget LASTING_OF_PROCESS = new Budget(MemoryPlan.ofProcess()::lastingCalls);
-    private static final Budget CONNECTIONS_OF_PROCESS = new Budget(MemoryPlan.ofProcess()::connections);
+    private static final Budget CONNECTIONS_OF_PROCESS =
+            new Budget(() -> Math.min(MemoryPlan.ofProcess().connections(), DescriptorLimit.OF_NODE));
 
     static {
         MemoryPlan.ofProcess().followLastingCalls(LASTING_OF_PROCESS::used);
@@ -47,10 +48,11 @@ public final class PortBudgets {
 
     PortBudgets(int connections, int calls, int lastingCallsOfConnection, MemoryLimits memory, Budget lastingOfNode) {
         this.lastingOfNode = lastingOfNode;
-        this.connections = new Budget(connections);
+        long most = Math.min(connections, DescriptorLimit.OF_PORT);
+        this.connections = new Budget(most);
         this.lastingCallsOfConnection = lastingCallsOfConnection;
         this.memory = memory;
-        watchConnections = new Budget(connections - Math.ceilDiv(connections, 20));
+        watchConnections = new Budget(most - Math.ceilDiv(most, 20));
         for (CallKind kind : CallKind.values()) {
             this.calls.put(kind, new Budget(calls));
         }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -14,10 +17,12 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real node whose host stops reading its log, and then deletes its files. */
+/** A real node whose host allows few open files, stops reading its log, and then deletes its files. */
 @Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class HostFaultsIT {
+    private static final int OPEN_FILES = 512;
+
     private final NodePorts ports = NodePorts.free(1).getFirst();
     private final HttpNode http = new HttpNode(ports, TestCluster.PATIENCE);
 
@@ -32,10 +37,12 @@ class HostFaultsIT {
                 Files.writeString(directory.resolve("cluster.json"), "[" + ports.clusterLine(data.toString()) + "]");
         try (NodeProcess node = new NodeProcess(
                         List.of("node", "--cluster", cluster.toString(), "--index", "0"), directory.resolve("log"))
-                .wrappedBy(List.of("sh", "-c", "mkfifo \"$0\" && exec \"$@\" 1<>\"$0\"", pipe))
+                .wrappedBy(List.of(
+                        "sh", "-c", "ulimit -n " + OPEN_FILES + " && mkfifo \"$0\" && exec \"$@\" 1<>\"$0\"", pipe))
                 .start()) {
             Await.until(node::output, TestCluster.PATIENCE, http::isReady);
             assertThat(http.put("key", new byte[100_000]).statusCode()).isEqualTo(201);
+            assertClientsLeaveDescriptors(node);
             enableLogins();
             assertThat(Commands.succeeds("dd", "if=/dev/zero", "of=" + pipe, "bs=1", "oflag=nonblock"))
                     .as("fails when the pipe is full")
@@ -52,6 +59,27 @@ class HostFaultsIT {
             assertRescueNeedsAnAdministratorAndTheOption();
             node.terminate();
             assertThat(node.awaitEnd(TestCluster.PATIENCE)).isIn(0, 143);
+        }
+    }
+
+    private void assertClientsLeaveDescriptors(NodeProcess node) throws IOException {
+        List<Socket> clients = new ArrayList<>();
+        try {
+            while (clients.size() < OPEN_FILES) {
+                clients.add(new Socket(
+                        InetAddress.getLoopbackAddress(), clients.size() % 2 == 0 ? ports.http() : ports.grpc()));
+            }
+            for (Socket refused : clients.subList(OPEN_FILES - 2, OPEN_FILES)) {
+                refused.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
+                assertThat(refused.getInputStream().read()).isEqualTo(-1);
+            }
+            try (Stream<Path> open = Files.list(Path.of("/proc/" + node.pid() + "/fd"))) {
+                assertThat(open.count()).isLessThan(OPEN_FILES - 64);
+            }
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
         }
     }
 
