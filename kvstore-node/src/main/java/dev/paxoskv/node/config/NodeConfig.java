@@ -36,6 +36,7 @@ import java.util.function.Consumer;
  * @param hasSwaggerUi whether its HTTP port serves web pages to try the API
  * @param hasConsole whether its HTTP port serves the web console
  * @param hasGrpcOnHttpPort whether its HTTP port serves gRPC
+ * @param pingInterval the shortest time between two pings of a gRPC client that it permits
  * @param decompressesBodies whether REST decompresses bodies
  * @param clientUrls the URLs that etcd's clients get for it; empty if they follow from its address
  * @param tls how it secures its ports for clients; empty for plain text
@@ -69,6 +70,7 @@ public record NodeConfig(
         boolean hasSwaggerUi,
         boolean hasConsole,
         boolean hasGrpcOnHttpPort,
+        Duration pingInterval,
         boolean decompressesBodies,
         List<String> clientUrls,
         Optional<TlsOptions> tls,
@@ -131,6 +133,7 @@ public record NodeConfig(
                     settings.swaggerUi().orElse(binds.hasLocalHttp()),
                     settings.console(),
                     settings.grpcOnHttpPort(),
+                    settings.grpcKeepaliveMinTime(),
                     settings.decompressBodies(),
                     NamedMembers.clientUrls(settings),
                     tls.clients(),

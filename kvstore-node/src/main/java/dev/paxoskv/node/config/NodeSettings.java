@@ -95,6 +95,11 @@ public interface NodeSettings {
     @WithConverter(StrictBoolean.class)
     boolean grpcOnHttpPort();
 
+    /** The shortest time between two pings of a gRPC client that the node permits. */
+    @WithDefault("5s")
+    @WithConverter(DurationSetting.class)
+    Duration grpcKeepaliveMinTime();
+
     /** Whether bodies with a {@code Content-Encoding} are decompressed; otherwise they are stored as sent. */
     @WithDefault("false")
     @WithConverter(StrictBoolean.class)
@@ -261,6 +266,12 @@ public interface NodeSettings {
 
         /** Its private key. */
         Optional<Path> keyFile();
+
+        /** A second certificate, for the connections that the node opens to other members. */
+        Optional<Path> clientCertFile();
+
+        /** Its private key. */
+        Optional<Path> clientKeyFile();
 
         /** The CA certificates that verify members. */
         Optional<Path> caFile();

@@ -23,6 +23,7 @@ final class TlsSettings {
     private final List<String> protocols;
     private final List<String> cipherSuites;
     private final boolean hasPlainListener;
+    private final boolean isAlone;
 
     /** The options of both sides of a node, each empty for plain text. They are equal if one certificate serves both. */
     record Sides(Optional<TlsOptions> clients, Optional<TlsOptions> peers) {
@@ -33,7 +34,8 @@ final class TlsSettings {
         }
     }
 
-    private TlsSettings(NodeSettings settings, Topology.Addresses self, Flaws.Collector flaws) {
+    private TlsSettings(NodeSettings settings, Topology.Addresses self, boolean isAlone, Flaws.Collector flaws) {
+        this.isAlone = isAlone;
         tls = settings.tls();
         peer = settings.peerTls();
         this.self = self;
@@ -53,7 +55,7 @@ final class TlsSettings {
      * @throws ConfigException if a setting is missing or a file cannot be used
      */
     static Sides read(NodeSettings settings, Topology.Addresses self, boolean isAlone, Flaws.Collector flaws) {
-        Sides sides = new TlsSettings(settings, self, flaws).sides();
+        Sides sides = new TlsSettings(settings, self, isAlone, flaws).sides();
         Stream.concat(sides.clients().stream(), sides.peers().stream())
                 .distinct()
                 .forEach(options -> check(options, isAlone, flaws));
@@ -74,7 +76,7 @@ final class TlsSettings {
         if (isShared) {
             return new Sides(clients, clients);
         }
-        return new Sides(clients, hasPeerSide ? Optional.of(peers()) : Optional.empty());
+        return new Sides(clients, hasPeerSide ? Optional.of(withClientCertificate(peers())) : Optional.empty());
     }
 
     private boolean verifiesClients() {
@@ -87,6 +89,8 @@ final class TlsSettings {
                 peer.certFile(),
                 peer.keyFile(),
                 peer.caFile(),
+                peer.clientCertFile(),
+                peer.clientKeyFile(),
                 peer.crlFile(),
                 peer.allowedNames(),
                 peer.allowedHosts());
@@ -160,6 +164,42 @@ final class TlsSettings {
                 peer.crlFile().orElse(null),
                 false,
                 policy(peer.allowedNames(), peer.allowedHosts()));
+    }
+
+    /** An unusable second certificate is only a warning if the first one can take its place, as with release 0.3.0. */
+    private TlsOptions withClientCertificate(TlsOptions single) {
+        if (!isAnySet(peer.clientCertFile(), peer.clientKeyFile())
+                || !(single.certificate() instanceof PemFiles files)) {
+            return single;
+        }
+        TlsOptions both = single.with(files.withClient(
+                peer.clientCertFile().orElse(files.certificate()),
+                peer.clientKeyFile().orElse(files.key())));
+        boolean lacksClientUsage = lacksClientUsage(single);
+        String problem;
+        try (TlsIdentity client = new TlsIdentity(both.outgoing().orElseThrow())) {
+            Optional<String> rejection = client.rejectionByMembers();
+            if (rejection.isEmpty() || lacksClientUsage) {
+                return both;
+            }
+            problem = rejection.get();
+        } catch (TlsException unusable) {
+            problem = String.valueOf(unusable.getMessage());
+        }
+        String message = "cannot use the client certificate for peers: " + problem;
+        if (!isAlone && lacksClientUsage) {
+            throw new ConfigException(message);
+        }
+        flaws.warn(message + "; connecting with the certificate in " + files);
+        return single;
+    }
+
+    private static boolean lacksClientUsage(TlsOptions options) {
+        try (TlsIdentity identity = new TlsIdentity(options)) {
+            return identity.missingClientUsage().isPresent();
+        } catch (TlsException unusable) {
+            throw new ConfigException("cannot use TLS: " + unusable.getMessage());
+        }
     }
 
     private SelfSigned selfSigned(Address address) {

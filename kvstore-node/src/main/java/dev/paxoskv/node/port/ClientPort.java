@@ -22,8 +22,6 @@ import org.jboss.logging.Logger;
 
 /** One socket of the {@link EtcdServer}, with the gRPC server that owns its connections. */
 record ClientPort(Listener listener, Server server) {
-    private static final long KEEPALIVE_SECONDS = 5;
-
     /** Returns a server with the protocols and the limits of a socket, but without threads and services. */
     static NettyServerBuilder builder(
             Listener listener, HttpPort http, NodeTls tls, ClientLimits limits, Gate gate, GrpcDoor door) {
@@ -47,7 +45,7 @@ record ClientPort(Listener listener, Server server) {
                 .maxConcurrentCallsPerConnection(http.limits().streams())
                 .maxRstFramesPerWindow(
                         limits.resets(), (int) limits.resetWindow().toSeconds())
-                .permitKeepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                .permitKeepAliveTime(limits.pingInterval().toNanos(), TimeUnit.NANOSECONDS)
                 .permitKeepAliveWithoutCalls(true);
     }
 

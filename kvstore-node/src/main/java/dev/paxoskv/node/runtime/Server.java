@@ -7,6 +7,7 @@ import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.ServiceManager;
 import dev.paxoskv.node.port.EtcdServer;
+import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
@@ -122,7 +123,14 @@ public final class Server {
         metrics.vitals().place(config.placement());
         endpoint.serveReports(services.overview()::answer);
         watches.notifyBy(ProgressRule.of(config.progressInterval(), config.retention(), config.maxRevisions()));
-        etcd = new EtcdServer(services, new RequestMetrics(registry), etcdMetrics, tls, audit, knownHosts);
+        etcd = new EtcdServer(
+                services,
+                new RequestMetrics(registry),
+                etcdMetrics,
+                tls,
+                audit,
+                knownHosts,
+                ClientLimits.ofNode().withPingInterval(config.pingInterval()));
         consequences = new Consequences(
                 service,
                 watches,

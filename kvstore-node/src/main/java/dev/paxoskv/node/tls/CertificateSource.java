@@ -2,6 +2,7 @@ package dev.paxoskv.node.tls;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Where the certificate of a node comes from. Its text follows "the certificate in" in messages. */
 public sealed interface CertificateSource {
@@ -11,8 +12,24 @@ public sealed interface CertificateSource {
      *
      * @param certificate has the certificate, followed by intermediate CA certificates
      * @param key has its private key
+     * @param clientOnly whether no server presents this certificate
+     * @param client a second certificate for the connections that the node opens; null if this one serves them too
      */
-    record PemFiles(Path certificate, Path key) implements CertificateSource {
+    record PemFiles(
+            Path certificate,
+            Path key,
+            boolean clientOnly,
+            @Nullable PemFiles client) implements CertificateSource {
+        /** Names a certificate for both directions. */
+        public PemFiles(Path certificate, Path key) {
+            this(certificate, key, false, null);
+        }
+
+        /** Adds a second certificate for the connections that the node opens. */
+        public PemFiles withClient(Path clientCertificate, Path clientKey) {
+            return new PemFiles(certificate, key, false, new PemFiles(clientCertificate, clientKey, true, null));
+        }
+
         @Override
         public String toString() {
             return certificate.toString();

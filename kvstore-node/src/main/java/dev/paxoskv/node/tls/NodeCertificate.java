@@ -22,24 +22,28 @@ final class NodeCertificate {
     /**
      * Reads or creates the certificate and its key.
      *
-     * @throws TlsException if they cannot be read, or if the validity period, the host or a usage for servers is wrong
+     * @throws TlsException if they cannot be read, or if the validity period, the host or a usage is wrong
      */
     static Credentials read(TlsOptions options) throws TlsException {
         return switch (options.certificate()) {
-            case PemFiles(Path certificate, Path key) -> read(certificate, key, options.host());
+            case PemFiles files -> read(files, options.host());
             case SelfSigned(List<String> hosts, int days) ->
                 LocalAuthority.selfSigned(new LocalAuthority.Subject("paxoskv", hosts, 0, days));
         };
     }
 
-    private static Credentials read(Path file, Path key, String host) throws TlsException {
-        Credentials credentials = Credentials.read(file, key);
+    private static Credentials read(PemFiles files, String host) throws TlsException {
+        Path file = files.certificate();
+        Credentials credentials = Credentials.read(file, files.key());
         X509Certificate certificate = credentials.certificate();
         if (!host.isEmpty() && !CertificateHosts.include(certificate, host)) {
             throw new TlsException("the certificate in " + file + " is not valid for " + host
                     + ", the address for other members: add this host to its subject alternative names");
         }
-        Optional<String> missing = CertificateRules.missingServerUsage(certificate, "the certificate in " + file);
+        String name = "the certificate in " + file;
+        Optional<String> missing = files.clientOnly()
+                ? CertificateRules.missingClientUsage(certificate, name)
+                : CertificateRules.missingServerUsage(certificate, name);
         if (missing.isPresent()) {
             throw new TlsException(missing.get());
         }
@@ -48,7 +52,7 @@ final class NodeCertificate {
 
     /** Returns why a node cannot connect to other members with this certificate; empty if its usages permit that. */
     static Optional<String> missingClientUsage(X509Certificate certificate, TlsOptions options) {
-        return options.authorities() == null
+        return options.authorities() == null || options.outgoing().isPresent()
                 ? Optional.empty()
                 : CertificateRules.missingClientUsage(certificate, "the certificate in " + options.certificate());
     }

@@ -47,6 +47,9 @@ public final class NodeTls implements AutoCloseable {
     /** For peers; null for plain text. */
     private final @Nullable TlsIdentity peers;
 
+    /** For the connections that this node opens to peers; usually the same. */
+    private final @Nullable TlsIdentity caller;
+
     private final @Nullable SslContext outgoing;
     private final boolean optional;
     private final boolean protectsAdministration;
@@ -71,19 +74,22 @@ public final class NodeTls implements AutoCloseable {
      * @param protectsAdministration whether administration needs the certificate of the user root even without users
      */
     public NodeTls(@Nullable TlsIdentity identity, boolean optional, boolean protectsAdministration) {
-        this(identity, identity, optional, protectsAdministration);
+        this(identity, identity, identity, optional, protectsAdministration);
     }
 
     private NodeTls(
             @Nullable TlsIdentity identity,
             @Nullable TlsIdentity peers,
+            @Nullable TlsIdentity caller,
             boolean optional,
             boolean protectsAdministration) {
         this.identity = identity;
         this.peers = peers;
+        this.caller = caller;
         this.optional = optional;
         this.protectsAdministration = protectsAdministration;
-        outgoing = peers == null ? null : forPeers(SslContextBuilder.forClient().keyManager(peers.keyManager()), peers);
+        outgoing =
+                caller == null ? null : forPeers(SslContextBuilder.forClient().keyManager(caller.keyManager()), caller);
     }
 
     /**
@@ -96,9 +102,11 @@ public final class NodeTls implements AutoCloseable {
     public static NodeTls of(Optional<TlsOptions> clients, Optional<TlsOptions> peers) throws TlsException {
         TlsIdentity forClients = identityOf(clients);
         TlsIdentity forPeers = peers.equals(clients) ? forClients : identityOf(peers);
+        Optional<TlsOptions> outgoing = peers.flatMap(TlsOptions::outgoing);
         NodeTls tls = new NodeTls(
                 forClients,
                 forPeers,
+                outgoing.isEmpty() ? forPeers : identityOf(outgoing),
                 clients.or(() -> peers)
                         .filter(side -> side.mode() == TlsOptions.Mode.OPTIONAL)
                         .isPresent(),
@@ -112,8 +120,7 @@ public final class NodeTls implements AutoCloseable {
     }
 
     private Stream<TlsIdentity> identities() {
-        return Stream.concat(Stream.ofNullable(identity), Stream.ofNullable(peers))
-                .distinct();
+        return Stream.of(identity, peers, caller).flatMap(Stream::ofNullable).distinct();
     }
 
     /** Whether administration needs the certificate of the user root even while authentication is disabled. */

@@ -202,9 +202,12 @@ public final class TlsIdentity implements AutoCloseable {
     }
 
     private void warnIfDistrusted() {
-        missingClientUsage()
-                .or(() -> distrust(keys.credentials(), members.authorities()))
-                .ifPresent(LOG::warn);
+        rejectionByMembers().ifPresent(LOG::warn);
+    }
+
+    /** Returns why members with the settings of this node would reject its certificate; empty if they would not. */
+    public Optional<String> rejectionByMembers() {
+        return missingClientUsage().or(() -> distrust(keys.credentials(), members.authorities()));
     }
 
     private Optional<String> distrust(Credentials credentials, List<X509Certificate> authorities) {
@@ -212,8 +215,13 @@ public final class TlsIdentity implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            new CurrentTrustManager(authorities, () -> Revocations.NONE, options.policy())
-                    .checkClientTrusted(credentials.chain().toArray(X509Certificate[]::new), "UNKNOWN");
+            CurrentTrustManager member = new CurrentTrustManager(authorities, () -> Revocations.NONE, options.policy());
+            X509Certificate[] chain = credentials.chain().toArray(X509Certificate[]::new);
+            if (options.outgoing().isPresent()) {
+                member.checkServerTrusted(chain, "UNKNOWN");
+            } else {
+                member.checkClientTrusted(chain, "UNKNOWN");
+            }
             return Optional.empty();
         } catch (CertificateException rejected) {
             Throwable cause = rejected.getCause() == null ? rejected : rejected.getCause();

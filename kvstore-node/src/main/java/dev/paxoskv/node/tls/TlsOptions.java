@@ -2,6 +2,7 @@ package dev.paxoskv.node.tls;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,28 @@ public record TlsOptions(
                 null,
                 false,
                 TlsPolicy.DEFAULT);
+    }
+
+    /** Returns the same options for another certificate. */
+    public TlsOptions with(CertificateSource other) {
+        return new TlsOptions(
+                other,
+                authorities,
+                mode,
+                protectsAdministration,
+                reloadInterval,
+                host,
+                clientAuthorities,
+                revocationLists,
+                requiresClientCertificate,
+                policy);
+    }
+
+    /** Returns the options for the connections that the node opens, if these have a certificate of their own. */
+    public Optional<TlsOptions> outgoing() {
+        return certificate instanceof CertificateSource.PemFiles files
+                ? Optional.ofNullable(files.client()).map(this::with)
+                : Optional.empty();
     }
 
     /** Whether there are CA certificates for clients. Without them, a server asks for no certificate. */

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.cli.etcd.Translated;
 import dev.paxoskv.node.tls.NodeTls;
@@ -19,6 +20,8 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -98,6 +101,51 @@ class PeerCertificatesTest {
             assertThat(isAdmitted(node, context(member, cluster))).isTrue();
             assertThat(isAdmitted(node, context(server, cluster))).isFalse();
             assertThat(isAdmitted(node, context(cluster.node(), cluster))).isFalse();
+        }
+    }
+
+    @Test
+    void membersConnectWithASecondCertificateIfTheFirstIsOnlyForServers() throws IOException, InterruptedException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        Instant earlier = TestAuthority.END.minusSeconds(60);
+        Translated flags = withClientCertificate(
+                cluster,
+                Extension.ONLY_SERVER,
+                cluster.issue("caller", earlier, Extension.LOOPBACK, Extension.ONLY_CLIENT));
+        assertThat(connectTwo(flags)).isEqualTo(earlier);
+        assertThat(flags.warnings()).isEmpty();
+    }
+
+    @Test
+    void anUnusableSecondCertificateIsAnErrorOnlyIfTheFirstCannotReplaceIt() throws IOException, InterruptedException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        Issued withoutHost = cluster.user("caller");
+        for (Issued unusable : List.of(
+                withoutHost,
+                cluster.issue("caller", Extension.LOOPBACK, Extension.ONLY_SERVER),
+                new TestAuthority(directory, "foreign").node())) {
+            Translated flags = withClientCertificate(cluster, Extension.SERVER_AND_CLIENT, unusable);
+            assertThat(connectTwo(flags)).isEqualTo(TestAuthority.END);
+            assertThat(flags.warnings()).anyMatch(warning -> warning.contains("cannot use the client certificate"));
+        }
+        assertThatThrownBy(withClientCertificate(cluster, Extension.ONLY_SERVER, withoutHost)::config)
+                .hasMessageContaining("is not valid for 127.0.0.1");
+    }
+
+    private static Translated withClientCertificate(TestAuthority cluster, Extension usageOfFirst, Issued second)
+            throws IOException {
+        return Translated.of(Translated.peerTls(cluster.issue("server", Extension.LOOPBACK, usageOfFirst), cluster)
+                + " --name=a --initial-cluster=a=https://127.0.0.1:2380,b=https://127.0.0.1:2381"
+                + " --peer-client-cert-file=" + second.certificate() + " --peer-client-key-file=" + second.key());
+    }
+
+    /** Returns the expiry that the nodes report. */
+    private static Instant connectTwo(Translated flags) throws IOException, InterruptedException {
+        try (NodeTls tls = flags.tls();
+                TestNode a = new TestNode(TestNode.CLUSTER, 1, PeerTransportTest.OPTIONS, tls);
+                TestNode b = new TestNode(TestNode.CLUSTER, 2, PeerTransportTest.OPTIONS, tls)) {
+            PeerTransportTest.connect(a, b);
+            return tls.certificateExpiry().orElseThrow();
         }
     }
 

@@ -28,11 +28,13 @@ final class OldMembers {
             THIRD_RELEASE,
             Pattern.compile("console"),
             FOURTH_RELEASE,
-            Pattern.compile("advertise-client-urls|cluster-(founding-delay|members|strict-reconfig-check)"
-                    + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-(?!required)|max-request-bytes"
-                    + "|max-txn-ops|member-|memory-limit|peer-tls-|storage-data-quota|watch-progress-interval"),
+            Pattern.compile(
+                    "advertise-client-urls|cluster-(founding-delay|members|strict-reconfig-check)"
+                            + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-(?!required)|max-request-bytes"
+                            + "|max-txn-ops|member-|memory-limit|peer-tls-(?!client)|storage-data-quota|watch-progress-interval"),
             AFTER_FOURTH_RELEASE,
             Pattern.compile("cluster-(exit-when-excluded|prepare-reservations)|compaction-revisions-interval"
+                    + "|grpc-keepalive-min-time|peer-tls-client-"
                     + "|login-required|storage-shared-directory"));
 
     private record Setting(String name, int level, boolean isUsed) {}

@@ -54,17 +54,22 @@ final class FlagTable {
             row(IGNORED, "initial-cluster-token", "each new cluster gets a random id"),
             row(IGNORED, "wal-dir", "the write-ahead log is in the data directory"),
             row(IGNORED, "unsafe-no-fsync=false", "each write is synced"),
-            row(IGNORED, "snapshot-count max-snapshots max-wals", "checkpoints follow `storage.checkpoint-bytes`"),
+            row(
+                    IGNORED,
+                    "snapshot-count max-snapshots max-wals",
+                    "checkpoints follow `storage.checkpoint-bytes`, and the kept log `storage.tail-*`"),
             row(
                     IGNORED,
                     "backend-batch-interval backend-batch-limit backend-bbolt-freelist-type memory-mlock=false"
                             + " bootstrap-defrag-threshold-megabytes compaction-batch-limit compaction-sleep-interval",
                     "PaxosKV has another storage engine"),
+            row(IGNORED, "pre-vote=true", "a member always asks a majority before it tries to lead"),
             row(
                     IGNORED,
-                    "pre-vote=true initial-election-tick-advance=true raft-read-timeout raft-write-timeout"
-                            + " max-learners downgrade-check-time",
+                    "initial-election-tick-advance=true raft-read-timeout raft-write-timeout",
                     "PaxosKV has another protocol between members"),
+            row(IGNORED, "max-learners", "learners count only toward the limit of 64 members"),
+            row(IGNORED, "downgrade-check-time", "the call `Downgrade` accepts no version"),
             row(
                     IGNORED,
                     "corrupt-check-time compact-hash-check-time experimental-compact-hash-check-enabled=false"
@@ -72,22 +77,33 @@ final class FlagTable {
                     "the checks for corruption are always on"),
             row(
                     IGNORED,
-                    "feature-gates experimental-enable-lease-checkpoint=false"
-                            + " experimental-enable-lease-checkpoint-persist=false"
-                            + " experimental-stop-grpc-service-on-defrag=false"
-                            + " experimental-txn-mode-write-with-shared-buffer=true",
+                    "feature-gates experimental-txn-mode-write-with-shared-buffer=true",
                     "PaxosKV has no feature gates"),
             row(
                     IGNORED,
-                    "grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout"
-                            + " max-concurrent-streams socket-reuse-address=false socket-reuse-port=false",
-                    "connections have fixed options"),
+                    "experimental-enable-lease-checkpoint=false experimental-enable-lease-checkpoint-persist=false",
+                    "the remaining time of leases is always in the log"),
+            row(IGNORED, "experimental-stop-grpc-service-on-defrag=false", "a node serves while it defragments"),
+            row(
+                    MAPPED,
+                    "grpc-keepalive-min-time",
+                    "sets `grpc-keepalive-min-time`, if it is at most the default of `5s`"),
+            row(
+                    IGNORED,
+                    "grpc-keepalive-interval grpc-keepalive-timeout",
+                    "a silent client gets a ping after 2 hours and has 20 seconds to answer, as by default in etcd"),
+            row(IGNORED, "max-concurrent-streams", "a node sets the limit of each connection by its load"),
+            row(IGNORED, "socket-reuse-address=false", "a node can always listen again right after a restart"),
+            row(IGNORED, "socket-reuse-port=false", "a node shares its ports with no other process"),
             row(IGNORED, "enable-grpc-gateway=true", "the gateway is always on, with the permissions of gRPC"),
             row(
                     IGNORED,
-                    "logger log-format log-outputs enable-log-rotation=false log-rotation-config-json"
-                            + " warning-apply-duration warning-unary-request-duration",
+                    "logger log-format log-outputs enable-log-rotation=false log-rotation-config-json",
                     "the log is text on standard output; configure it with `QUARKUS_LOG_*`"),
+            row(
+                    IGNORED,
+                    "warning-apply-duration warning-unary-request-duration",
+                    "a request is logged as slow after 500 ms"),
             row(IGNORED, "metrics=basic", "there is one set of metrics"),
             row(
                     IGNORED,
@@ -150,7 +166,7 @@ final class FlagTable {
             row(
                     MAPPED,
                     "peer-client-cert-file peer-client-key-file",
-                    "has no effect: the peer certificate serves both directions, and needs the usage clientAuth"),
+                    "set `peer-tls.client-cert-file` and `peer-tls.client-key-file`"),
             row(
                     REJECTED,
                     "discovery-cacert discovery-cert discovery-key discovery-user discovery-password"

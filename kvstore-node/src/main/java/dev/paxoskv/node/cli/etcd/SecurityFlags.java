@@ -24,6 +24,7 @@ final class SecurityFlags {
         settings.set("allowed-hosts", flags.given("host-whitelist"), "*");
         clients(flags, settings);
         peers(flags, settings);
+        peerClientCertificate(flags, settings, warnings);
         if (flags.isActive("self-signed-cert-validity")) {
             int years = Math.clamp(flags.number("self-signed-cert-validity"), 1, MOST_YEARS);
             settings.set("tls.self-signed-validity", years * DAYS_PER_YEAR + "d");
@@ -38,13 +39,7 @@ final class SecurityFlags {
             throw new ConfigException(
                     "--bcrypt-cost above 10 is not supported: PBKDF2 hashes passwords at a fixed cost");
         }
-        Stream.of(
-                        "bcrypt-cost",
-                        "cors",
-                        "client-cert-file",
-                        "client-key-file",
-                        "peer-client-cert-file",
-                        "peer-client-key-file")
+        Stream.of("bcrypt-cost", "cors", "client-cert-file", "client-key-file")
                 .filter(name -> flags.isActive(name)
                         || (name.equals("cors") && flags.given(name).isPresent()))
                 .forEach(name -> warnings.accept(
@@ -104,6 +99,15 @@ final class SecurityFlags {
                     + " certificates");
         } else if (!flags.isActive("peer-cert-file")) {
             settings.set("peer-tls.self-signed", true);
+        }
+    }
+
+    private static void peerClientCertificate(FlagValues flags, Settings settings, Consumer<String> warnings) {
+        if (flags.isActive("peer-client-cert-file") && flags.isActive("peer-client-key-file")) {
+            settings.set("peer-tls.client-cert-file", flags.text("peer-client-cert-file"));
+            settings.set("peer-tls.client-key-file", flags.text("peer-client-key-file"));
+        } else if (flags.isActive("peer-client-cert-file") || flags.isActive("peer-client-key-file")) {
+            warnings.accept("--peer-client-cert-file and --peer-client-key-file have no effect without each other");
         }
     }
 

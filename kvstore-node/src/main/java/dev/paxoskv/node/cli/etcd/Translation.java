@@ -1,7 +1,10 @@
 package dev.paxoskv.node.cli.etcd;
 
+import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.node.config.ConfigException;
 import java.net.InetAddress;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,6 +18,7 @@ final class Translation {
     private static final int LONGEST_ELECTION_MILLIS = 50_000;
     private static final int FEWEST_HEARTBEATS = 5;
     private static final int FEWEST_ROUNDS = 3;
+    private static final Duration USUAL_PING_INTERVAL = Duration.ofSeconds(5);
 
     private Translation() {}
 
@@ -44,6 +48,7 @@ final class Translation {
         settings.setDefault("cluster.exit-when-excluded", true);
         settings.setDefault("cluster.prepare-reservations", true);
         settings.setDefault("storage.shared-directory", true);
+        flags.given("grpc-keepalive-min-time").ifPresent(time -> pingInterval(time, settings, warnings));
         timing(flags, settings);
         compaction(flags, settings, warnings);
         if (flags.number("quota-backend-bytes") > 0) {
@@ -89,6 +94,20 @@ final class Translation {
         settings.set("compaction.max-revisions", number, 0);
         if (number.isPresent()) {
             settings.setDefault("compaction.revisions-interval", "5m");
+        }
+    }
+
+    /** Only lowers the limit, because a higher one would disconnect clients that releases up to 0.3.0 serve. */
+    private static void pingInterval(String text, Settings settings, Consumer<String> warnings) {
+        try {
+            Duration time = Durations.parse(text, ChronoUnit.NANOS); // the unit of etcd's YAML file
+            if (time.isPositive() && time.compareTo(USUAL_PING_INTERVAL) <= 0) {
+                settings.set("grpc-keepalive-min-time", time.toMillis() + "ms");
+            } else {
+                warnings.accept("--grpc-keepalive-min-time is ignored: it can only lower the default of 5s");
+            }
+        } catch (IllegalArgumentException invalid) {
+            warnings.accept("--grpc-keepalive-min-time is ignored: " + invalid.getMessage());
         }
     }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param resets calls that a connection may cancel within {@code resetWindow}. More are a flood, and close it
  * @param resetWindow the time in which canceled calls are counted
  * @param memory the memory limits for requests and responses
+ * @param pingInterval a client that keeps sending pings more often is disconnected
  */
 public record ClientLimits(
         int connections,
@@ -26,7 +27,43 @@ public record ClientLimits(
         int watchersOfConnection,
         int resets,
         Duration resetWindow,
-        MemoryLimits memory) {
+        MemoryLimits memory,
+        Duration pingInterval) {
+    /** Creates limits with etcd's default for pings. */
+    public ClientLimits(
+            int connections,
+            int calls,
+            int callsOfConnection,
+            int lastingCallsOfConnection,
+            int watchersOfConnection,
+            int resets,
+            Duration resetWindow,
+            MemoryLimits memory) {
+        this(
+                connections,
+                calls,
+                callsOfConnection,
+                lastingCallsOfConnection,
+                watchersOfConnection,
+                resets,
+                resetWindow,
+                memory,
+                Duration.ofSeconds(5));
+    }
+
+    public ClientLimits withPingInterval(Duration interval) {
+        return new ClientLimits(
+                connections,
+                calls,
+                callsOfConnection,
+                lastingCallsOfConnection,
+                watchersOfConnection,
+                resets,
+                resetWindow,
+                memory,
+                interval);
+    }
+
     /** The limits of a node. Those that Quarkus applies to the HTTP port are in {@code application.properties} too. */
     public static ClientLimits ofNode() {
         return new ClientLimits(

@@ -236,7 +236,6 @@ public final class Standing {
 
     /** Of several causes, the first one has the right advice. For example, a copy must not advise to replace its original. */
     private @Nullable Exclusion exclusion(List<MemberId> differing, Trust history) {
-
         if (missingFile != null && !retired) {
             // not final, because the end of the process would free the deleted files
             return new Exclusion(Cause.FILES_MISSING, Advice.filesMissing(self, missingFile), false);
