@@ -41,7 +41,7 @@ public final class StandingCodec {
                     .setCluster(rival.cluster().value())
                     .addAllAddresses(rival.addresses())
                     .setText(rival.text())
-                    .setUntilQuorum(rival.untilQuorum());
+                    .setUntilQuorum(rival.isProvisional());
         }
         state.others().ignored().forEach(cluster -> out.addIgnoredClusters(cluster.value()));
         return out.build().toByteArray();

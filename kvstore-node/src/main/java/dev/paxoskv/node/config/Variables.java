@@ -40,6 +40,7 @@ public final class Variables {
             "PASSWORD_FILE",
             "TOKEN_FILE",
             "READY_FILE",
+            "REPLACES",
             "RESULT_FILE",
             "SOURCE_PASSWORD",
             "TIMEOUT",

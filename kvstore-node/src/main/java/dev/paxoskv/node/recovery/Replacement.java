@@ -9,6 +9,7 @@ import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngine;
 import dev.paxoskv.node.storage.StorageOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** Builds the data of a new cluster's only member next to the existing data of a directory. */
 final class Replacement {
@@ -67,10 +68,14 @@ final class Replacement {
         boolean built = false;
         try {
             Created founded;
-            try (NodeStorage fresh = engine.open(held.beginReplacement(), StorageOptions.defaults());
+            Path building = held.beginReplacement();
+            try (NodeStorage fresh = engine.open(building, StorageOptions.defaults());
                     ClusterCreator foundation = new ClusterCreator(fresh, founder, cluster, bump, follows)) {
                 fresh.space().stopWaiting(); // on a full volume, the command must fail
                 founded = content.fill(foundation);
+            }
+            if (founder.replaces() != null) {
+                SavedStanding.replaces(building, founded.member(), founder.replaces());
             }
             built = true;
             return founded;

@@ -22,9 +22,34 @@ import java.util.Optional;
 public final class SavedStanding {
     private SavedStanding() {}
 
-    /** Lets a recovered member tell the members of the lost cluster that they are replaced. */
-    public static void replaces(Path directory, MemberId founder, ClusterId lost) throws IOException {
-        new HistoryFile(directory).write(StandingCodec.encode(founder, Standing.State.replacing(lost)));
+    /** Lets the first member of a new cluster tell the members of an old one that they are replaced. */
+    static void replaces(Path directory, MemberId founder, ClusterId old) {
+        try {
+            new HistoryFile(directory).write(StandingCodec.encode(founder, Standing.State.replacing(old)));
+        } catch (IOException failure) {
+            throw new StorageException(
+                    "Cannot write to " + directory + ": " + failure + ". Check the free space, then try again.",
+                    failure);
+        }
+    }
+
+    /** Returns the cluster that the one of this member replaces. */
+    public static Optional<ClusterId> replaced(Path directory, MemberId member) {
+        return Optional.ofNullable(of(directory, member).others().replaced());
+    }
+
+    /** Whether another member has shown this one that it lacks data, so that it does not vote. */
+    public static boolean isRolledBack(Path directory, MemberId member) {
+        return of(directory, member).journal().rolledBack();
+    }
+
+    /** Returns the evidence with which the node would start. Like the node, it takes an unreadable file for an empty one. */
+    private static Standing.State of(Path directory, MemberId member) {
+        try {
+            return StandingCodec.decode(member, new HistoryFile(directory).read());
+        } catch (IOException _) {
+            return Standing.State.empty();
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.recovery;
 
 import dev.paxoskv.node.paxos.Recovered;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Configurations;
@@ -60,6 +61,11 @@ public record Survivor(
                 .member(member)
                 .or(() -> genesis.configuration().member(member))
                 .map(FirstMember::like);
+    }
+
+    /** Whether a member has this peer address, so that the others call it. */
+    public boolean hasMemberAt(String address) {
+        return configuration.members().stream().anyMatch(each -> ListedPeer.same(each.peerAddress(), address));
     }
 
     /** Whether this member was removed according to the configuration: then it lacks later writes. */

@@ -38,6 +38,7 @@ final class PackageTable {
             entry(
                     "recovery",
                     Set.of(
+                            "paxos.formation",
                             "paxos.standing",
                             "apply",
                             "paxos.model",

@@ -25,6 +25,8 @@ import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -217,13 +219,7 @@ class MembersTest {
             lost.start();
             ClusterDiscovery discovery =
                     lost.discovery(Membership.of(genesis), stranger.address(), "127.0.0.1:1", member.address());
-            Thread watching = Thread.ofPlatform().daemon().start(() -> {
-                try {
-                    discovery.run(() -> true, Duration.ofMillis(20), lost.transport()::hint);
-                } catch (InterruptedException stopped) {
-                    Thread.currentThread().interrupt();
-                }
-            });
+            Thread watching = run(discovery, lost.transport()::hint);
             assertThat(lost.batch())
                     .extracting(Envelope::from, Envelope::message)
                     .containsExactly(tuple(member.self.member(), new Message.Removed(6)));
@@ -231,6 +227,45 @@ class MembersTest {
             watching.join(TestNode.PATIENCE.toMillis());
             assertThat(watching.isAlive()).isFalse();
         }
+    }
+
+    @Test
+    void leftoverWithTheSameIdGivesNoHintAndCountsOnlyWhileItAnswers() throws Exception {
+        try (TestNode founder = new TestNode(1, OPTIONS)) {
+            TestNode leftover = new TestNode(2, OPTIONS);
+            Genesis own = new Genesis(TestNode.CLUSTER, 8, configuration(1, List.of(), founder));
+            Genesis old = new Genesis(TestNode.CLUSTER, 8, configuration(1, List.of(), founder, leftover));
+            leftover.endpoint.serveIdentity(_ -> leftover.introduction(Membership.of(old)));
+            List<Configuration> hints = new CopyOnWriteArrayList<>();
+            ClusterDiscovery discovery = founder.discovery(Membership.of(own), leftover.address());
+            Thread watching = run(discovery, hints::add);
+            try {
+                try (leftover) {
+                    Await.until(
+                            "the founder is out",
+                            TestNode.PATIENCE,
+                            () -> founder.exclusion().isPresent());
+                }
+                Await.until(
+                        "the claim lapses",
+                        TestNode.PATIENCE,
+                        () -> founder.exclusion().isEmpty());
+            } finally {
+                discovery.stop();
+                watching.join(TestNode.PATIENCE.toMillis());
+            }
+            assertThat(hints).isEmpty();
+        }
+    }
+
+    private static Thread run(ClusterDiscovery discovery, Consumer<Configuration> hints) {
+        return Thread.ofPlatform().daemon().start(() -> {
+            try {
+                discovery.run(() -> true, Duration.ofMillis(20), hints);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     @Test

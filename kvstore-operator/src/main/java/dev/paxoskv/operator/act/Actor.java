@@ -72,7 +72,8 @@ public final class Actor {
                 case Action.AdvanceRecovery _ -> Outcome.done();
                 case Action.ClearRecovery _ -> recovery(cluster, seen).clear();
                 case Action.ReadVolume change -> recovery(cluster, seen).read(change, defaults);
-                case Action.RunRecovery change -> recovery(cluster, seen).convert(change, defaults);
+                case Action.RunRecovery change ->
+                    recovery(cluster, seen).convert(change, seen.observation().isCopy(), defaults);
                 case Action.DeleteRecoveryJobs change -> recovery(cluster, seen).deleteJobs(change);
                 case Action.Bootstrap change -> new MemberChanges(admin, cluster, seen).bootstrap(change);
                 case Action.AddLearner change -> new MemberChanges(admin, cluster, seen).add(change);

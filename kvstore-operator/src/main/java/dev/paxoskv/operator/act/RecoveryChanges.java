@@ -68,20 +68,25 @@ final class RecoveryChanges {
                 change.ordinal(),
                 defaults,
                 READ_TIMEOUT_SECONDS,
+                Access.NONE,
                 List.of("recover", "--data-dir", MemberPod.DATA, "--dry-run", "--result-file", CommandJob.RESULT_FILE));
     }
 
     /**
      * Passes the id of the new cluster, so that a pod that runs again after a success changes nothing, and the addresses,
      * because a copied volume has those of another namespace.
+     *
+     * @param isCopy whether the old cluster continues in another namespace, so that the new one does not replace it
      */
-    Outcome convert(Action.RunRecovery change, PodDefaults defaults) {
+    Outcome convert(Action.RunRecovery change, boolean isCopy, PodDefaults defaults) {
         String host = Names.host(name, change.survivor(), namespace);
         return create(
                 Names.recovery(name, change.newClusterId()),
                 change.survivor(),
                 defaults,
                 null,
+                // not an option, which older images would reject
+                Access.NONE.withVariable("PAXOSKV_REPLACES", isCopy ? "none" : change.oldClusterId()),
                 List.of(
                         "recover",
                         "--data-dir",
@@ -100,7 +105,12 @@ final class RecoveryChanges {
 
     /** Creates a job. The API server rejects a second one with the same name. */
     private Outcome create(
-            String job, int ordinal, PodDefaults defaults, @Nullable Long timeoutSeconds, List<String> command) {
+            String job,
+            int ordinal,
+            PodDefaults defaults,
+            @Nullable Long timeoutSeconds,
+            Access access,
+            List<String> command) {
         MemberPod member = new MemberPod(cluster, defaults, smallRequests);
         client.batch()
                 .v1()
@@ -116,7 +126,7 @@ final class RecoveryChanges {
                                 member.resources(),
                                 command,
                                 List.of(new Mount("data", Names.claim(name, ordinal), MemberPod.DATA, false)),
-                                Access.NONE,
+                                access,
                                 timeoutSeconds,
                                 CommandJob.KEPT_SECONDS,
                                 false)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus.Phase;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -77,6 +78,9 @@ class RecoveryScenarioTest {
         assertThat(world.jobs.commands)
                 .anySatisfy(command -> assertThat(command)
                         .containsSequence("--acknowledge-data-loss", old, "--cluster-id", clusterId()));
+        assertThat(world.jobs.pods)
+                .flatMap(pod -> pod.getContainers().getFirst().getEnv())
+                .contains(new EnvVar("PAXOSKV_REPLACES", old, null));
         assertThat(jobs()).as("finished jobs would keep the volumes in use").isEmpty();
         assertThat(world.jobs.pods)
                 .as("the jobs must fit where the members did")
@@ -249,5 +253,7 @@ class RecoveryScenarioTest {
         assertThat(clusterId()).isNotEqualTo(original);
         assertThat(world.jobs.commands.getLast())
                 .containsSequence("--peer", recovery().survivor() + ".demo-peers." + world.namespace + ".svc:3000");
+        assertThat(world.jobs.pods.getLast().getContainers().getFirst().getEnv())
+                .contains(new EnvVar("PAXOSKV_REPLACES", "none", null));
     }
 }

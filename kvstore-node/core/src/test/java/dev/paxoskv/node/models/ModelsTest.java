@@ -27,6 +27,7 @@ class ModelsTest {
             "copies", List.of("STARTS=5"),
             "marks", List.of("RECORDS=3 PROCESSES=3", "RECORDS=2 PROCESSES=4"),
             "digests", List.of("MEMBERS=3 SLOTS=3", "MEMBERS=5 SLOTS=1"),
+            "clusters", List.of("MEMBERS=4 ROUNDS=3"),
             "anchors", List.of("SLOTS=15"),
             "window", List.of("BALLOTS=4 SLOTS=2 ALPHA=2", "BALLOTS=3 SLOTS=3 ALPHA=2", "BALLOTS=2 SLOTS=5 ALPHA=2"),
             "settling", List.of("MEMBERS=4 SLOTS=5 ALPHA=2"));
@@ -86,6 +87,17 @@ class ModelsTest {
         anchors,  turn_not_offered,        fork_is_found
         anchors,  newest_rung_only,        fork_is_found
         anchors,  not_rounded_up,          fork_is_found
+        clusters, dialed_address_suffices, majority_serves
+        clusters, quorum_ignored,          majority_serves
+        clusters, saved_verdict_wins,      new_cluster_serves
+        clusters, claim_never_lapses,      new_cluster_serves
+        clusters, laggard_is_believed,     new_cluster_serves
+        clusters, replacement_gives_way,   new_cluster_serves
+        clusters, one_witness,             new_cluster_serves
+        clusters, id_is_identity,          one_store
+        clusters, declaration_ignored,     one_store
+        clusters, every_claim_lapses,      exclusion_lasts
+        clusters, removal_ends_proof,      exclusion_lasts
         window,   stop_sign,               one_entry_per_slot
         window,   beyond_window,           one_entry_per_slot
         window,   old_majority,            one_entry_per_slot

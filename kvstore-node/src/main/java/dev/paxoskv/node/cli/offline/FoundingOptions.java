@@ -7,10 +7,15 @@ import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.recovery.Created;
 import dev.paxoskv.node.recovery.FirstMember;
+import dev.paxoskv.node.recovery.RestoreResult;
 import dev.paxoskv.node.recovery.RevisionBump;
+import dev.paxoskv.node.recovery.SavedStanding;
+import dev.paxoskv.node.recovery.Survivor;
 import dev.paxoskv.node.storage.StorageEngine;
 import dev.paxoskv.node.storage.StorageEngines;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -22,6 +27,7 @@ import picocli.CommandLine.Option;
 @SuppressWarnings("unused") // picocli sets the fields
 final class FoundingOptions {
     private static final long MOST_REVISIONS = 1_000_000_000_000_000L;
+    private static final String NO_CLUSTER = "none";
 
     @Option(
             names = "--cluster-id",
@@ -30,6 +36,16 @@ final class FoundingOptions {
                     "The id of the new cluster: 16 hexadecimal digits that no other cluster has (default: random)."
                             + " With this option it is safe to repeat the command: a completed run changes nothing.")
     private @Nullable String clusterId;
+
+    @Option(
+            names = "--replaces",
+            paramLabel = "OLD",
+            defaultValue = "${env:PAXOSKV_REPLACES}",
+            description =
+                    "The id of the cluster that the new one replaces, or 'none'. If --peer is the address of an old"
+                            + " member, the other old members stop serving when they reach it, even a majority."
+                            + " Default: $PAXOSKV_REPLACES, or else none, except for 'recover' at the address of a member.")
+    private @Nullable String replaces;
 
     @Option(names = "--name", paramLabel = "NAME", description = "The name of the new cluster's only node.")
     private @Nullable String name;
@@ -76,6 +92,38 @@ final class FoundingOptions {
         return Optional.ofNullable(clusterId).map(text -> clusterId("--cluster-id", text));
     }
 
+    /** Returns the cluster that {@code --replaces} names. */
+    Optional<ClusterId> replaced() {
+        Optional<ClusterId> old = Optional.ofNullable(replaces)
+                .filter(text -> !text.equals(NO_CLUSTER))
+                .map(text -> clusterId("--replaces", text));
+        if (old.isPresent() && old.equals(wantedCluster())) {
+            throw usage("--cluster-id must differ from --replaces, so that old nodes cannot join");
+        }
+        return old;
+    }
+
+    /** Warns if {@code --replaces} may not do what its user expects. */
+    void checkReplaced(Console console, Path directory, RestoreResult result) {
+        if (replaces == null) {
+            return;
+        }
+        Optional<ClusterId> saved = SavedStanding.replaced(directory, result.member());
+        if (!saved.equals(replaced())) {
+            console.err()
+                    .println(
+                            "warning: --replaces has no effect, because an earlier run has created the cluster. It replaces "
+                                    + saved.map(ClusterId::toString).orElse(NO_CLUSTER));
+        } else if (saved.isPresent() && result instanceof Created created) {
+            created.origin()
+                    .cluster()
+                    .filter(source -> !source.equals(saved.get()))
+                    .ifPresent(source -> console.err()
+                            .println("warning: the new cluster replaces cluster " + saved.get()
+                                    + ", but its data is from cluster " + source + ", whose members it does not stop"));
+        }
+    }
+
     /** Returns the given id, or else a random one. */
     ClusterId cluster() {
         return wantedCluster()
@@ -114,13 +162,22 @@ final class FoundingOptions {
         return output;
     }
 
+    /** Returns the member for a recovery. To acknowledge the loss of a cluster at a member's address is to replace it. */
+    FirstMember successor(Survivor survivor) {
+        FirstMember founder = founder(survivor.founder());
+        return replaces == null && survivor.hasMemberAt(founder.peerAddress())
+                ? founder.replacing(survivor.genesis().cluster())
+                : founder;
+    }
+
     /** Returns the given value, else the known one; fails if there is neither. */
     FirstMember founder(Optional<FirstMember> known) {
         return new FirstMember(
                 pick("--name", name, known.map(FirstMember::name)),
                 address("--peer", peer, known.map(FirstMember::peerAddress)),
                 address("--http", http, known.map(FirstMember::httpAddress)),
-                address("--grpc", grpc, known.map(FirstMember::grpcAddress)));
+                address("--grpc", grpc, known.map(FirstMember::grpcAddress)),
+                replaced().orElse(null));
     }
 
     private static String address(String option, @Nullable String given, Optional<String> known) {

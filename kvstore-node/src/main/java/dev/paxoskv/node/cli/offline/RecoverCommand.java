@@ -8,8 +8,8 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
-import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.recovery.AlreadyCreated;
+import dev.paxoskv.node.recovery.FirstMember;
 import dev.paxoskv.node.recovery.QuorumLoss;
 import dev.paxoskv.node.recovery.Recovery;
 import dev.paxoskv.node.recovery.SavedStanding;
@@ -40,7 +40,8 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  paxoskv recover --data-dir data --dry-run",
-            "  paxoskv recover --data-dir data --acknowledge-data-loss dbfb6879412ac064"
+            "  paxoskv recover --data-dir data --acknowledge-data-loss dbfb6879412ac064 \\",
+            "      --replaces dbfb6879412ac064"
         })
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class RecoverCommand implements Callable<Integer> {
@@ -85,6 +86,7 @@ public final class RecoverCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--cluster-id must differ from the id of the lost cluster, so that old nodes cannot join");
         }
+        var _ = founding.replaced(); // an invalid value must not wait for the data to be read
         ExistingDirectory.require(directory);
         try {
             StorageEngine storage = founding.engine();
@@ -94,33 +96,23 @@ public final class RecoverCommand implements Callable<Integer> {
             }
             Optional<AlreadyCreated> before = QuorumLoss.before(directory, storage, wanted);
             if (before.isPresent()) {
-                if (before.get().interrupted() && acknowledged != null) {
-                    replace(before.get().member(), lostCluster(acknowledged));
-                }
+                founding.checkReplaced(console, directory, before.get());
                 FoundedReport.print(console, founding.output(), before.get());
                 return ExitCode.OK;
             }
             try (QuorumLoss loss = QuorumLoss.in(directory, storage)) {
                 requireAcknowledgement(loss.survivor());
                 ClusterId lost = loss.survivor().genesis().cluster();
-                Recovery recovery = loss.createCluster(
-                        lost, founding.founder(loss.survivor().founder()), founding.cluster(), founding.bump(console));
-                replace(recovery.founded().member(), lost);
-                tell(recovery);
+                FirstMember founder = founding.successor(loss.survivor());
+                Recovery recovery = loss.createCluster(lost, founder, founding.cluster(), founding.bump(console));
+                founding.checkReplaced(console, directory, recovery.founded());
+                tell(
+                        recovery,
+                        lost.equals(founder.replaces()) && loss.survivor().hasMemberAt(founder.peerAddress()));
                 return ExitCode.OK;
             }
         } catch (StorageException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
-        }
-    }
-
-    private void replace(MemberId founder, ClusterId lost) {
-        try {
-            SavedStanding.replaces(directory, founder, lost);
-        } catch (IOException failure) {
-            console.err()
-                    .println("paxoskv: warning: old members that return will not notice this recovery: "
-                            + Causes.of(failure));
         }
     }
 
@@ -130,7 +122,7 @@ public final class RecoverCommand implements Callable<Integer> {
         String lastIndex =
                 survivor.map(found -> Long.toString(found.goesOnTo())).orElse("");
         ObjectNode json = CommandWire.tree(new CommandWire.Directory(
-                survivor.isEmpty(), survivor.map(RecoverCommand::content).orElse(null)));
+                survivor.isEmpty(), survivor.map(this::content).orElse(null)));
         if (resultFile != null) {
             try {
                 Files.writeString(resultFile, OutputJson.print(json) + "\n");
@@ -141,12 +133,13 @@ public final class RecoverCommand implements Callable<Integer> {
         founding.output().print(console, text, lastIndex, () -> json);
     }
 
-    private static CommandWire.Content content(Survivor survivor) {
+    private CommandWire.Content content(Survivor survivor) {
         return new CommandWire.Content(
                 survivor.genesis().cluster().toString(),
                 survivor.member().toString(),
                 survivor.configuration().epoch(),
                 survivor.wasRemoved(),
+                SavedStanding.isRolledBack(directory, survivor.member()),
                 survivor.chosenUpTo(),
                 survivor.goesOnTo(),
                 survivor.configuration().voters().stream().map(Object::toString).toList());
@@ -186,11 +179,14 @@ public final class RecoverCommand implements Callable<Integer> {
                 : "; later entries, up to log index " + survivor.lastSlot() + ", follow a gap and are dropped";
     }
 
-    private void tell(Recovery recovery) {
+    private void tell(Recovery recovery, boolean stopsOldMembers) {
         ObjectNode json = FoundedReport.json(recovery.founded());
         recovery.kept().ifPresent(kept -> json.put("kept", kept.toString()));
         String text = describe(recovery.survivor()) + "\n" + FoundedReport.text(recovery.founded())
-                + "\nKeep the old members off, and take their addresses from all clients: together they could still serve the old data."
+                + (stopsOldMembers
+                        ? "\nThe old members stop serving when they reach this node. Keep them off"
+                        : "\nThis node does not stop a majority of the old members. Unless it is a copy, keep them off")
+                + ", and take their addresses from all clients: together they could still serve the old data."
                 + recovery.kept()
                         .map(kept -> "\nThe old data is kept in " + kept)
                         .orElse("");

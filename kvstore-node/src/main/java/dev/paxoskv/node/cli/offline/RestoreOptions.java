@@ -137,6 +137,7 @@ public final class RestoreOptions {
 
     private void report(Console console, RestoreResult restored) {
         FoundedReport.print(console, founding.output(), restored);
+        founding.checkReplaced(console, directory, restored);
         writeResult(console, restored);
     }
 

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.storage.HeldDirectory;
+import dev.paxoskv.node.storage.HistoryFile;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.OfflineLog;
 import dev.paxoskv.node.storage.PrivateFiles;
@@ -146,7 +147,9 @@ final class HeldMvDirectory implements HeldDirectory {
     private static List<String> others(Path in) throws IOException {
         return new DirectoryDisk(in)
                 .list().stream()
-                        .filter(name -> name.startsWith(JOURNAL) || name.equals(NewestChunk.FILE))
+                        .filter(name -> name.startsWith(JOURNAL)
+                                || name.equals(NewestChunk.FILE)
+                                || name.equals(HistoryFile.NAME))
                         .toList();
     }
 

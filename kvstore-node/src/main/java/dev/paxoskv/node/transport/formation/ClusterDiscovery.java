@@ -64,7 +64,7 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
     }
 
     /**
-     * Asks in rounds while the node is alone or has no leader. Returns after {@link #stop} was called.
+     * Asks in rounds while the node is alone, has no leader or gives way to another cluster. Returns after {@link #stop} was called.
      *
      * @param lost whether the node has no leader
      * @param interval the length of a round
@@ -73,7 +73,9 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
     public void run(BooleanSupplier lost, Duration interval, Consumer<Configuration> hints)
             throws InterruptedException {
         while (!stopped.await(interval.toNanos(), TimeUnit.NANOSECONDS)) {
-            if (lost.getAsBoolean() || OtherClusters.isLone(plan, own())) {
+            standing.report(now -> now.others().nextRound());
+            boolean givesWay = standing.get(now -> !now.others().addresses().isEmpty());
+            if (givesWay || lost.getAsBoolean() || OtherClusters.isLone(plan, own())) {
                 var _ = askAll(hints);
             }
         }
@@ -94,7 +96,7 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
                 Membership theirs = answer.membership();
                 if (trusted.contains(address)
                         && theirs != null
-                        && theirs.genesis().cluster().equals(own().genesis().cluster())) {
+                        && theirs.genesis().equals(own().genesis())) {
                     hints.accept(theirs.latest());
                 }
             }));

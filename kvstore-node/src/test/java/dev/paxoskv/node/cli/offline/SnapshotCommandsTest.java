@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code paxoskv snapshot} and {@code paxoskv recover} with files, directories and a fake node. */
 @Tag("ci")
@@ -319,10 +321,55 @@ class SnapshotCommandsTest {
                 .isGreaterThan(founded.path("revision").asLong());
         assertThat(Path.of(recovered.path("kept").asText())).isDirectory();
         assertThat(recover(data, cluster).errors()).contains("Nothing was changed");
-        assertThat(StandingCodec.decode(member(recovered), new HistoryFile(data).read())
-                        .others()
-                        .replaced())
-                .hasToString(cluster);
+        assertThat(replaced(data, recovered)).isEqualTo(cluster);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--peer=copy:3000, none",
+        "--replaces=none, none",
+        "--peer=HOST:3000, 00000000000000aa",
+        "--replaces=00000000000000bb, 00000000000000bb"
+    })
+    void recoverReplacesWhatItIsToldOrItsClusterAtAMembersAddress(String option, String expected) throws IOException {
+        Path data = directory.resolve("data");
+        String lost = "00000000000000aa";
+        json(restore(
+                Files.write(directory.resolve("backup"), snapshot),
+                data,
+                "--cluster-id",
+                lost,
+                "--replaces",
+                CLUSTER,
+                "-ojson"));
+        CommandLineRun run = recover(data, lost, option, "-ojson");
+        assertThat(replaced(data, json(run))).isEqualTo(expected);
+        assertThat(run.errors().contains("its data is from cluster " + lost)).isEqualTo(expected.endsWith("bb"));
+        assertThat(data.resolve("before-recovery-1").resolve(HistoryFile.NAME)).exists();
+    }
+
+    @Test
+    void restoreReplacesOnlyWhatItIsTold() throws IOException {
+        Path file = Files.write(directory.resolve("backup"), snapshot);
+        Path data = directory.resolve("data");
+        String id = "--cluster-id=00000000000000aa";
+        assertThat(restore(file, data, "--replaces=old").errors()).contains("--replaces must be a cluster id");
+        assertThat(restore(file, data, id, "--replaces=00000000000000aa").errors())
+                .contains("must differ");
+        assertThat(data).doesNotExist();
+        assertThat(replaced(data, json(restore(file, data, id, "--replaces", CLUSTER, "-ojson"))))
+                .isEqualTo(CLUSTER);
+        assertThat(restore(file, data, id, "--replaces", CLUSTER).errors()).isEmpty();
+
+        Path rehearsal = directory.resolve("rehearsal");
+        assertThat(replaced(rehearsal, json(restore(file, rehearsal, id, "-ojson"))))
+                .isEqualTo("none");
+        assertThat(restore(file, rehearsal, id, "--replaces", CLUSTER).errors()).contains("--replaces has no effect");
+    }
+
+    private static String replaced(Path data, JsonNode founded) throws IOException {
+        Standing.State saved = StandingCodec.decode(member(founded), new HistoryFile(data).read());
+        return Objects.toString(saved.others().replaced(), "none");
     }
 
     private static MemberId member(JsonNode founded) {
@@ -338,10 +385,13 @@ class SnapshotCommandsTest {
         new HistoryFile(data).write(StandingCodec.encode(member, standing.state()));
         List<String> readmit = List.of("readmit", "--data-dir", data.toString());
 
-        assertThat(run(readmit).errors()).contains("was rolled back", "--force");
+        List<String> inspect = List.of("recover", "--dry-run", "-ojson", "--data-dir", data.toString());
+        assertThat(json(run(inspect)).required("rolled_back").asBoolean()).isTrue();
+        assertThat(run(readmit).errors()).contains("was rolled back", "--force", "paxoskv recover --data-dir");
         assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.ERROR);
         assertThat(run(readmit, "--force").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(json(run(inspect)).required("rolled_back").asBoolean()).isFalse();
         assertThat(run(List.of("readmit", "--force", "--data-dir", directory.toString()))
                         .exitCode())
                 .isEqualTo(ExitCode.ERROR);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param membership its cluster, if it has one
  * @param pledgedTo the coordinator that it waits for; none if it is the coordinator or has stored a genesis
  * @param serves whether it is ready for clients; false if its version does not say so
- * @param replaced the cluster from which its own was recovered, if it knows one
+ * @param replaced the cluster that its own replaces, if it knows one
  */
 public record Introduction(
         MemberId member,

@@ -28,7 +28,7 @@ final class Joining {
 
     private final MemberId self;
     private final FormationPlan plan;
-    private final Map<ClusterId, Membership> met = new LinkedHashMap<>();
+    private final Map<Genesis, Membership> met = new LinkedHashMap<>();
 
     Joining(MemberId self, FormationPlan plan) {
         this.self = self;
@@ -37,7 +37,7 @@ final class Joining {
 
     /** Records a response of a cluster's member. */
     void heard(Membership told) {
-        ClusterId cluster = told.genesis().cluster();
+        Genesis cluster = told.genesis();
         Membership known = met.get(cluster);
         if (known != null) {
             met.put(cluster, known.with(told.latest()));
@@ -53,7 +53,7 @@ final class Joining {
 
     /** The cluster that was found first. */
     Optional<ClusterId> cluster() {
-        return met.keySet().stream().findFirst();
+        return met.keySet().stream().findFirst().map(Genesis::cluster);
     }
 
     /** The peer addresses of all members of the clusters. */

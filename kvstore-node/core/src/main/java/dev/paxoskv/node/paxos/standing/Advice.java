@@ -21,7 +21,9 @@ public final class Advice {
     public static String rolledBack(MemberId member) {
         return "the data directory of member " + member
                 + " was rolled back: it lacks data that the member had on disk, so it must not vote. Start the node with"
-                + " its newest directory. If that is lost, or the node has served on this one, " + replace(member);
+                + " its newest directory. If that is lost, or the node has served on this one, " + replace(member)
+                + ". After all disks were restored from snapshots, that is the newest one: 'paxoskv recover --data-dir DIR'"
+                + " shows its log index and the option to add. Under the Kubernetes operator, set spec.recovery instead";
     }
 
     static String filesMissing(MemberId member, String file) {
@@ -60,8 +62,10 @@ public final class Advice {
     static String founded(String address, ClusterId cluster, Member lost) {
         return "this node has founded a second cluster on an empty data directory, and rejects requests: the node at "
                 + address + " lists " + lost.name() + " as member " + lost.id() + " of cluster " + cluster
-                + ". Start this node with the directory of that member. If that is lost, run 'paxoskv member remove "
-                + lost.id() + "' there, stop this node, " + REJOIN + "." + READMIT;
+                + ". Start this node with the directory of that member. If that is lost, first stop this node, then run"
+                + " 'paxoskv member remove " + lost.id() + "' there if it is still listed, " + REJOIN
+                + ". If that node is only outdated or left over, this one serves again when it has caught up or stopped."
+                + READMIT;
     }
 
     static String restored(String address, ClusterId cluster, boolean isSibling) {
@@ -74,12 +78,12 @@ public final class Advice {
                         + " Stop all other nodes, move their data directories aside, and start"
                         + " them with empty ones (with --join, or --initial-cluster-state=existing). When all of them run,"
                         + " add each with 'paxoskv member add'." + READMIT
-                : found + ", which serves and expects this node. To join it, run 'paxoskv member remove' there if it"
-                        + " lists this node, stop this node, " + REJOIN + "." + READMIT;
+                : found + ", which serves and expects this node. To join it, first stop this node, then run"
+                        + " 'paxoskv member remove' there if it lists this node, " + REJOIN + "." + READMIT;
     }
 
     static String replaced(String address, ClusterId cluster) {
-        return "this node belongs to a second cluster, and rejects requests: 'paxoskv recover' has replaced its cluster"
+        return "this node belongs to a second cluster, and rejects requests: an administrator has replaced its cluster"
                 + " with cluster " + cluster + " at " + address + ". To join that one, stop this node, " + REJOIN + "."
                 + READMIT;
     }

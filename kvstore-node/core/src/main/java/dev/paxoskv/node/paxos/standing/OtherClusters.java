@@ -3,39 +3,65 @@ package dev.paxoskv.node.paxos.standing;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
-import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
-import dev.paxoskv.node.paxos.model.Member;
-import java.util.LinkedHashMap;
+import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.MemberId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The clusters to which this node gives way (protocol, "Second clusters"). Their ids keep the members apart, but clients know
- * only addresses, and would use both stores as one. Only answers to this node's own questions count. Not thread-safe.
+ * only addresses, and would use both stores as one. Only answers to this node's own questions count.
+ * A node gives way
+ *
+ * <ul>
+ *   <li>to a cluster that an administrator has declared to replace its own,
+ *   <li>while it has no quorum, to a restored cluster that serves in the place of a member, and
+ *   <li>while it is {@linkplain #isLone lone}, to a cluster that expects a member in its place.
+ * </ul>
+ *
+ * <p>A claim that may be outdated is <em>provisional</em>: each answer is judged anew, and silence ends it. A proven one lasts
+ * while the other cluster exists. Not thread-safe.
  */
 public final class OtherClusters {
+    /** The rounds of questions after which a provisional claim ends. One lost answer must not let clients in. */
+    static final int ROUNDS_TO_LAPSE = 3;
+
     private static final int MAX_RIVALS = Configuration.MAX_MEMBERS;
 
-    private final Map<ClusterId, Rival> rivals = new LinkedHashMap<>();
+    private final List<Claim> claims = new ArrayList<>();
+
+    /** The clusters whose last answer from a serving node had no claim. That outweighs their members that lag. */
+    private final SequencedSet<Genesis> withoutClaim = new LinkedHashSet<>();
+
     private final List<ClusterId> ignored;
     private final @Nullable ClusterId replaced;
     private boolean served;
+    private long round;
 
     /**
      * A cluster to which this node gives way.
      *
      * @param addresses where its members may still run
-     * @param untilQuorum whether this node gives way only until it reaches a quorum of its own cluster
+     * @param isProvisional whether the evidence counts only while it is repeated
      */
-    public record Rival(ClusterId cluster, List<String> addresses, String text, boolean untilQuorum) {
+    public record Rival(ClusterId cluster, List<String> addresses, String text, boolean isProvisional) {
         Rival at(List<String> current) {
-            return new Rival(cluster, current, text, untilQuorum);
+            return new Rival(cluster, current, text, isProvisional);
+        }
+    }
+
+    /** A rival, the round in which it was last heard, and its members that have made the claim. */
+    private record Claim(Rival rival, long round, List<MemberId> witnesses) {
+        Claim without(String address) {
+            return new Claim(rival.at(Meeting.without(rival.addresses().stream(), address)), round, witnesses);
         }
     }
 
@@ -43,7 +69,7 @@ public final class OtherClusters {
      * What outlives a process.
      *
      * @param ignored the clusters beside which an administrator has told this node to serve
-     * @param replaced the cluster from which this one was recovered
+     * @param replaced the cluster that this one replaces
      * @param served whether this node was ever ready, so that it may have writes of its own
      */
     public record State(
@@ -62,25 +88,25 @@ public final class OtherClusters {
     }
 
     OtherClusters(State saved) {
-        saved.rivals().forEach(rival -> rivals.put(rival.cluster(), rival));
+        saved.rivals().forEach(rival -> claims.add(new Claim(rival, 0, List.of())));
         ignored = saved.ignored();
         replaced = saved.replaced();
         served = saved.served();
     }
 
     State state() {
-        return new State(List.copyOf(rivals.values()), ignored, replaced, served);
+        return new State(claims.stream().map(Claim::rival).toList(), ignored, replaced, served);
     }
 
-    /** The cluster from which this one was recovered. */
+    /** The cluster that this one replaces. */
     public Optional<ClusterId> replaced() {
         return Optional.ofNullable(replaced);
     }
 
     /** The addresses to ask whether the other clusters still exist. */
     public List<String> addresses() {
-        return rivals.values().stream()
-                .flatMap(rival -> rival.addresses().stream())
+        return claims.stream()
+                .flatMap(claim -> claim.rival().addresses().stream())
                 .toList();
     }
 
@@ -96,118 +122,112 @@ public final class OtherClusters {
         served = true;
     }
 
+    /** A round of questions begins, which must include all {@link #addresses}. */
+    public void nextRound() {
+        round++;
+        claims.removeIf(claim -> claim.rival().isProvisional() && round - claim.round() >= ROUNDS_TO_LAPSE);
+    }
+
     void reachedQuorum() {
-        rivals.values().removeIf(Rival::untilQuorum);
+        claims.removeIf(claim -> claim.rival().isProvisional());
     }
 
     void answered(FormationPlan plan, Introduction self, boolean hasQuorum, String address, Introduction answer) {
         Membership own = Objects.requireNonNull(self.membership());
         Membership theirs = answer.membership();
-        ClusterId cluster = theirs == null ? null : theirs.genesis().cluster();
-        rivals.replaceAll(
-                (id, rival) -> id.equals(cluster) ? rival : rival.at(without(rival.addresses().stream(), address)));
-        rivals.values().removeIf(rival -> rival.addresses().isEmpty());
         if (theirs == null
-                || cluster == null
-                || cluster.equals(own.genesis().cluster())
-                || cluster.equals(replaced)
-                || ignored.contains(cluster)) {
+                || theirs.genesis().equals(own.genesis())
+                || isOverruled(theirs.genesis().cluster())) {
+            forget(address);
+        } else {
+            judge(new Meeting(plan, self, own, address, answer, theirs), hasQuorum || self.serves());
+        }
+        claims.removeIf(claim -> claim.rival().addresses().isEmpty());
+    }
+
+    private boolean isOverruled(ClusterId cluster) {
+        return cluster.equals(replaced) || ignored.contains(cluster);
+    }
+
+    private void forget(String address) {
+        claims.replaceAll(claim -> claim.without(address));
+    }
+
+    private void judge(Meeting meeting, boolean hasQuorum) {
+        Optional<Claim> earlier =
+                claims.stream().filter(claim -> meeting.isWith(claim.rival())).findFirst();
+        int place = earlier.map(claims::indexOf).orElse(claims.size());
+        Optional<Rival> known = earlier.map(Claim::rival);
+        List<MemberId> witnesses =
+                meeting.withAnswering(earlier.map(Claim::witnesses).orElse(List.of()));
+        boolean isLone = isLone(meeting.plan(), meeting.own());
+        // no answer refutes a proof: only a first member knows which cluster it replaces, and to remove a member
+        // that has lost its disk must not put the empty store at its address into service
+        Optional<Rival> found = known.filter(rival -> !rival.isProvisional())
+                .or(() -> isLone ? againstLone(meeting, witnesses) : againstMember(meeting, hasQuorum));
+
+        forget(meeting.address());
+        boolean speaksForAll = isLone && meeting.answer().serves();
+        if (speaksForAll) {
+            remember(meeting.theirs().genesis(), found.isPresent());
+        }
+        if (known.isPresent() && (found.isPresent() || speaksForAll)) {
+            claims.remove(place);
+        }
+        if (found.isPresent() && claims.size() < MAX_RIVALS) {
+            // the explanation names one node, and must not change with each answer of another
+            Rival rival = known.filter(old -> old.isProvisional() == found.get().isProvisional())
+                    .orElse(found.get());
+            claims.add(place, new Claim(rival.at(meeting.theirAddresses()), round, witnesses));
+        }
+    }
+
+    private static Optional<Rival> againstMember(Meeting meeting, boolean hasQuorum) {
+        if (meeting.isInPlaceOfMember() && meeting.declaresReplacement()) {
+            return Optional.of(meeting.rival(Advice.replaced(meeting.address(), meeting.cluster()), false));
+        }
+        return !hasQuorum
+                        && meeting.isInPlaceOfMember()
+                        && meeting.answer().serves()
+                        && Meeting.isRestored(meeting.theirs())
+                ? Optional.of(meeting.rival(Advice.leftOver(meeting.address(), meeting.cluster()), true))
+                : Optional.empty();
+    }
+
+    /** Any one node may have missed a removal, even one that serves after a pause. A majority has not. */
+    private Optional<Rival> againstLone(Meeting meeting, List<MemberId> witnesses) {
+        boolean serves = meeting.answer().serves();
+        boolean isProven = serves && meeting.theirs().latest().isMajority(witnesses);
+        if (!Meeting.isRestored(meeting.own())) {
+            return meeting.memberInOwnPlace()
+                    .filter(_ ->
+                            serves || !withoutClaim.contains(meeting.theirs().genesis()))
+                    .map(lost -> meeting.rival(Advice.founded(meeting.address(), meeting.cluster(), lost), !isProven));
+        }
+        // a leftover without a quorum stops no restore, and only a node that serves stops one that may have writes
+        boolean mayHaveWrites = served || meeting.self().serves();
+        boolean sharesSettings = meeting.isInOwnSettings()
+                && ((serves && meeting.hasThisNodeInSettings()) || (!mayHaveWrites && meeting.isSibling()));
+        String text = Advice.restored(meeting.address(), meeting.cluster(), meeting.isSibling());
+        return sharesSettings || (serves && meeting.hasMemberAtOwnAddress())
+                ? Optional.of(meeting.rival(text, !sharesSettings && !isProven))
+                : Optional.empty();
+    }
+
+    private void remember(Genesis cluster, boolean hasClaim) {
+        if (hasClaim) {
+            withoutClaim.remove(cluster);
             return;
         }
-        Meeting meeting = new Meeting(plan, self, own, address, answer, theirs);
-        Optional.ofNullable(rivals.get(cluster))
-                .or(() -> meeting.reasonToGiveWay(served || self.serves())
-                        .map(text -> new Rival(cluster, List.of(), text, false)))
-                .or(() -> hasQuorum ? Optional.empty() : meeting.successor())
-                .filter(_ -> rivals.size() < MAX_RIVALS)
-                .ifPresent(rival -> rivals.put(cluster, rival.at(meeting.theirAddresses())));
+        withoutClaim.addLast(cluster);
+        if (withoutClaim.size() > MAX_RIVALS) {
+            withoutClaim.removeFirst();
+        }
     }
 
     Optional<String> reason() {
-        return rivals.isEmpty()
+        return claims.isEmpty()
                 ? Optional.empty()
-                : Optional.of(rivals.values().iterator().next().text());
-    }
-
-    private static List<String> without(Stream<String> addresses, String address) {
-        return addresses
-                .filter(each -> !ListedPeer.same(each, address))
-                .distinct()
-                .toList();
-    }
-
-    private record Meeting(
-            FormationPlan plan,
-            Introduction self,
-            Membership own,
-            String address,
-            Introduction answer,
-            Membership theirs) {
-        Optional<String> reasonToGiveWay(boolean hasServed) {
-            ClusterId cluster = theirs.genesis().cluster();
-            if (own.genesis().cluster().equals(answer.replaced()) && includes(addresses(own), address)) {
-                return Optional.of(Advice.replaced(address, cluster));
-            }
-            if (!isLone(plan, own)) {
-                return Optional.empty();
-            }
-            if (!isRestored(own)) {
-                return theirs.latest()
-                        .named(own.latest().members().getFirst().name())
-                        .filter(lost -> ListedPeer.same(lost.peerAddress(), ownAddress()))
-                        .map(lost -> Advice.founded(address, cluster, lost));
-            }
-            // a leftover without a quorum stops no restore, and only a node that serves stops one that may have writes
-            boolean conflicts = (answer.serves() && expectsThisNode()) || (!hasServed && isListed() && isSibling());
-            return conflicts ? Optional.of(Advice.restored(address, cluster, isSibling())) : Optional.empty();
-        }
-
-        /** A restored cluster that serves in the place of a member. */
-        Optional<Rival> successor() {
-            ClusterId cluster = theirs.genesis().cluster();
-            return answer.serves() && includes(addresses(own), address) && isRestored(theirs)
-                    ? Optional.of(new Rival(cluster, List.of(), Advice.leftOver(address, cluster), true))
-                    : Optional.empty();
-        }
-
-        private boolean expectsThisNode() {
-            return includes(addresses(theirs), ownAddress())
-                    || (isListed() && includes(answer.list().peers().stream().map(ListedPeer::peer), ownAddress()));
-        }
-
-        private boolean isListed() {
-            return includes(plan.contacts().stream(), address);
-        }
-
-        /** A restore continues the epochs of its snapshot, so an ancestor has begun with a lower one. */
-        private boolean isSibling() {
-            return isRestored(theirs)
-                    && theirs.genesis().configuration().epoch()
-                            == own.genesis().configuration().epoch();
-        }
-
-        List<String> theirAddresses() {
-            return without(Stream.concat(Stream.of(address), addresses(theirs)), ownAddress());
-        }
-
-        private String ownAddress() {
-            return own.latest()
-                    .member(self.member())
-                    .map(Member::peerAddress)
-                    .orElse(plan.own().peer());
-        }
-
-        private static boolean isRestored(Membership cluster) {
-            Configuration first = cluster.genesis().configuration();
-            return first.epoch() > 1 || first.featureLevel() > Configuration.BASE_LEVEL;
-        }
-
-        private static Stream<String> addresses(Membership cluster) {
-            return cluster.latest().members().stream().map(Member::peerAddress);
-        }
-
-        private static boolean includes(Stream<String> addresses, String wanted) {
-            return addresses.anyMatch(each -> ListedPeer.same(each, wanted));
-        }
+                : Optional.of(claims.getFirst().rival().text());
     }
 }

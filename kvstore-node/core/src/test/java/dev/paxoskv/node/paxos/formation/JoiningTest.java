@@ -111,6 +111,14 @@ class JoiningTest {
                 .contains(GENESIS);
     }
 
+    @Test
+    void keepsClustersWithOneIdApart() {
+        Configuration other = new Configuration(1, List.of(member(9, "n9", Role.VOTER)));
+        answer(node, Membership.of(new Genesis(GENESIS.cluster(), 8, other)));
+        assertThat(learnsOf(configuration(2, List.of(FIRST, member(4, "n4", Role.LEARNER)))))
+                .contains(GENESIS);
+    }
+
     // --- reserved members ---
 
     @Test

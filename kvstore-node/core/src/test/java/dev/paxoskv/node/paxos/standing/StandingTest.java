@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos.standing;
 
+import static dev.paxoskv.node.paxos.standing.OtherClusters.ROUNDS_TO_LAPSE;
 import static dev.paxoskv.node.paxos.standing.TestMember.address;
 import static dev.paxoskv.node.paxos.standing.TestMember.voter;
 import static dev.paxoskv.node.paxos.standing.TestMember.voters;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StandingTest {
     private static final Membership OLD = cluster(7, voters(3));
+    private static final Membership WITHOUT_FIRST =
+            new Membership(OLD.genesis(), voters(3).after(new Change.Remove(new MemberId(1))));
     private static final List<JournalMark> LOST = List.of(new JournalMark(new MemberId(1), 200, 0));
 
     /** A node on a host, with the hosts of its static list. */
@@ -66,8 +69,23 @@ class StandingTest {
                     member.standing.others().replaced().orElse(null));
         }
 
+        Node replacingOld() {
+            member.standing =
+                    member.start(Standing.State.replacing(OLD.genesis().cluster()));
+            return this;
+        }
+
         Optional<Cause> ask(Node other) {
-            member.standing.answered(plan, introduction(), other.plan.own().peer(), other.introduction());
+            return findAt(other.plan.label(), other);
+        }
+
+        Optional<Cause> findAt(int host, Node other) {
+            member.standing.answered(plan, introduction(), address(host), other.introduction());
+            return member.cause();
+        }
+
+        Optional<Cause> afterSilence(int rounds) {
+            IntStream.range(0, rounds).forEach(_ -> member.standing.others().nextRound());
             return member.cause();
         }
 
@@ -137,11 +155,98 @@ class StandingTest {
     void aFounderGivesWayUntilAllOldMembersHaveGone() {
         Node founder = lone(1, 1).serving();
         assertThat(founder.ask(new Node(2, 2, OLD))).contains(Cause.SECOND_CLUSTER);
+        assertThat(founder.ask(new Node(3, 3, OLD).serving())).isPresent();
         founder.member.restart();
-        Membership without = new Membership(OLD.genesis(), voters(3).after(new Change.Remove(new MemberId(1))));
-        assertThat(founder.ask(new Node(2, 2, without))).contains(Cause.SECOND_CLUSTER);
-        assertThat(founder.findEmpty(2)).contains(Cause.SECOND_CLUSTER);
+        assertThat(founder.ask(new Node(2, 2, WITHOUT_FIRST).serving()))
+                .as("clients still have its address")
+                .isPresent();
+        assertThat(founder.afterSilence(100)).isPresent();
+        assertThat(founder.findEmpty(2)).isPresent();
         assertThat(founder.findEmpty(3)).isEmpty();
+    }
+
+    @Test
+    void theClaimOfANodeWithoutAQuorumLastsWhileItIsRepeated() {
+        Node founder = lone(1, 1).serving();
+        assertThat(founder.ask(new Node(2, 2, OLD))).contains(Cause.SECOND_CLUSTER);
+        founder.member.restart();
+        assertThat(founder.afterSilence(ROUNDS_TO_LAPSE - 1)).isPresent();
+        assertThat(founder.ask(new Node(2, 2, OLD))).isPresent();
+        assertThat(founder.afterSilence(ROUNDS_TO_LAPSE - 1)).isPresent();
+        assertThat(founder.afterSilence(1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aNodeThatServesRefutesTheClaimOfAMinority(int epoch) {
+        Node second = lone(1, epoch);
+        assertThat(second.ask(new Node(2, 2, OLD).serving())).isPresent();
+        assertThat(second.ask(new Node(2, 2, OLD).serving())).isPresent();
+        assertThat(second.ask(new Node(3, 3, WITHOUT_FIRST))).isPresent();
+        assertThat(second.ask(new Node(3, 3, WITHOUT_FIRST).serving())).isEmpty();
+        assertThat(second.ask(new Node(2, 2, OLD))).as("a member that lags").isEmpty();
+        assertThat(second.ask(new Node(2, 2, OLD).serving())).isPresent();
+        assertThat(second.ask(new Node(3, 3, OLD).serving())).isPresent();
+        assertThat(second.afterSilence(100)).as("a majority").isPresent();
+    }
+
+    @Test
+    void repeatedAnswersChangeNothingThatIsSaved() {
+        Node founder = lone(1, 1);
+        assertThat(founder.ask(new Node(2, 2, OLD))).isPresent();
+        Standing.State saved = founder.member.standing.state();
+        assertThat(founder.ask(new Node(3, 3, OLD))).isPresent();
+        assertThat(founder.member.standing.state()).isEqualTo(saved);
+    }
+
+    @Test
+    void restoresWithOneIdAreSeparateClusters() {
+        List<Node> nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(host ->
+                        new Node(host, host, cluster(5, new Configuration(2, List.of(voter(host, host)))), 1, 2, 3))
+                .toList();
+        Node first = nodes.getFirst();
+        assertThat(first.findAt(2, first)).as("itself at another address").isEmpty();
+        assertThat(first.ask(nodes.get(1))).contains(Cause.SECOND_CLUSTER);
+        assertThat(first.ask(nodes.get(2))).isPresent();
+        assertThat(first.afterSilence(100)).isPresent();
+        assertThat(first.findEmpty(3)).isPresent();
+        assertThat(first.findEmpty(2)).isEmpty();
+    }
+
+    @Test
+    void aBorrowedAddressStopsNobody() {
+        Node copy = lone(9, 2, 1, 2).replacingOld().serving();
+        assertThat(new Node(2, 2, OLD).serving().findAt(3, copy)).isEmpty();
+        assertThat(new Node(2, 2, OLD).findAt(3, copy)).as("without a quorum").isEmpty();
+        assertThat(lone(1, 2, 2, 3).findAt(3, copy)).as("a restored node").isEmpty();
+    }
+
+    @Test
+    void aReplacedMemberStaysOutWhileTheNewClusterExists() {
+        Node first = lone(1, 2).replacingOld();
+        Node old = new Node(2, 2, OLD).serving();
+        assertThat(old.ask(first)).contains(Cause.SECOND_CLUSTER);
+        old.member.restart();
+        old.member.standing.acceptedBy(new MemberId(3));
+        assertThat(old.afterSilence(100)).isPresent();
+        Membership grown =
+                new Membership(first.cluster.genesis(), new Configuration(4, List.of(voter(11, 1), voter(14, 4))));
+        assertThat(old.ask(new Node(14, 4, grown).serving())).isPresent();
+        assertThat(old.findEmpty(1)).isPresent();
+        assertThat(old.findEmpty(4)).isEmpty();
+    }
+
+    @Test
+    void aLeftoverGivesWayOnlyWhileARestoredClusterServes() {
+        Node old = new Node(2, 2, OLD);
+        assertThat(old.ask(lone(1, 1).serving())).as("an empty store").isEmpty();
+        assertThat(old.ask(lone(1, 2))).isEmpty();
+        assertThat(old.ask(lone(1, 2).serving())).isPresent();
+        assertThat(old.afterSilence(ROUNDS_TO_LAPSE)).isEmpty();
+        assertThat(old.serving().ask(lone(1, 2).serving()))
+                .as("it reaches only its leader")
+                .isEmpty();
     }
 
     @Test
@@ -211,9 +316,7 @@ class StandingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
     void aRecoveryReplacesItsClusterOnlyAtTheAddressOfAMember(int host) {
-        Node recovered = lone(host, 2, 2, 3);
-        recovered.member.standing = new Standing(
-                recovered.member.id, Standing.State.replacing(OLD.genesis().cluster()), 1, 0);
+        Node recovered = lone(host, 2, 2, 3).replacingOld();
         Node old = new Node(2, 2, OLD).serving();
         old.member.standing.acceptedBy(new MemberId(3));
         assertThat(recovered.ask(old)).isEmpty();

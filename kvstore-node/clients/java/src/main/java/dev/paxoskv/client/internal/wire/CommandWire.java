@@ -77,6 +77,7 @@ public final class CommandWire {
             String memberId,
             @Nullable Long configEpoch,
             boolean removed,
+            boolean rolledBack,
             long commitIndex,
             @Nullable Long lastIndex,
             List<String> voters) {}

@@ -1,0 +1,114 @@
+package dev.paxoskv.node.paxos.standing;
+
+import dev.paxoskv.node.paxos.formation.FormationPlan;
+import dev.paxoskv.node.paxos.formation.Introduction;
+import dev.paxoskv.node.paxos.formation.Introduction.Membership;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.OtherClusters.Rival;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The facts in one answer from another cluster, which {@link OtherClusters} judges.
+ *
+ * @param plan the settings of this node
+ * @param address what this node has dialed. Addresses are reused, so it need not belong to the node that has answered
+ */
+record Meeting(
+        FormationPlan plan, Introduction self, Membership own, String address, Introduction answer, Membership theirs) {
+    ClusterId cluster() {
+        return theirs.genesis().cluster();
+    }
+
+    Rival rival(String text, boolean isProvisional) {
+        return new Rival(cluster(), theirAddresses(), text, isProvisional);
+    }
+
+    /** Administrators can choose ids, so several rivals may have the same. */
+    boolean isWith(Rival rival) {
+        return rival.cluster().equals(cluster())
+                && theirAddresses().stream().anyMatch(each -> includes(rival.addresses().stream(), each));
+    }
+
+    /** Adds the node that has answered to some of their members, and drops those that it does not list. */
+    List<MemberId> withAnswering(List<MemberId> members) {
+        return theirs.latest().members().stream()
+                .map(Member::id)
+                .filter(id -> id.equals(answer.member()) || members.contains(id))
+                .toList();
+    }
+
+    boolean declaresReplacement() {
+        return own.genesis().cluster().equals(answer.replaced());
+    }
+
+    /** Whether both clusters have a member at the dialed address. */
+    boolean isInPlaceOfMember() {
+        return includes(addresses(own), address) && includes(addresses(theirs), address);
+    }
+
+    /** Their member with the name and the address of this node, which is the only member of its cluster. */
+    Optional<Member> memberInOwnPlace() {
+        return theirs.latest()
+                .named(own.latest().members().getFirst().name())
+                .filter(member -> ListedPeer.same(member.peerAddress(), ownAddress()));
+    }
+
+    boolean hasMemberAtOwnAddress() {
+        return includes(addresses(theirs), ownAddress());
+    }
+
+    boolean hasThisNodeInSettings() {
+        return includes(answer.list().peers().stream().map(ListedPeer::peer), ownAddress());
+    }
+
+    /** Whether this node's settings have an address that the other side calls its own. */
+    boolean isInOwnSettings() {
+        Stream<String> startedAt =
+                answer.line().map(line -> ListedPeer.withHost(line.peer(), ListedPeer.host(address))).stream();
+        return Stream.concat(startedAt, addresses(theirs)).anyMatch(each -> includes(plan.contacts().stream(), each));
+    }
+
+    /** A restore continues the epochs of its snapshot, so an ancestor has begun with a lower one. */
+    boolean isSibling() {
+        return isRestored(theirs)
+                && theirs.genesis().configuration().epoch()
+                        == own.genesis().configuration().epoch();
+    }
+
+    List<String> theirAddresses() {
+        return without(Stream.concat(addresses(theirs), Stream.of(address)), ownAddress());
+    }
+
+    private String ownAddress() {
+        return own.latest()
+                .member(self.member())
+                .map(Member::peerAddress)
+                .orElse(plan.own().peer());
+    }
+
+    static boolean isRestored(Membership cluster) {
+        Configuration first = cluster.genesis().configuration();
+        return first.epoch() > 1 || first.featureLevel() > Configuration.BASE_LEVEL;
+    }
+
+    static List<String> without(Stream<String> addresses, String address) {
+        return addresses
+                .filter(each -> !ListedPeer.same(each, address))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> addresses(Membership cluster) {
+        return cluster.latest().members().stream().map(Member::peerAddress);
+    }
+
+    private static boolean includes(Stream<String> addresses, String wanted) {
+        return addresses.anyMatch(each -> ListedPeer.same(each, wanted));
+    }
+}
