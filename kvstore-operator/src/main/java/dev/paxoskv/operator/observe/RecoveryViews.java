@@ -79,6 +79,7 @@ final class RecoveryViews {
                 found.configEpoch(),
                 Set.copyOf(found.voters()),
                 found.removed(),
+                found.rolledBack(),
                 found.lastIndex());
     }
 }

@@ -42,6 +42,7 @@ final class VolumeComparison {
         int majority = ClusterState.majority(voters.size());
         long present = intact.stream()
                 .filter(volume -> voters.contains(volume.content().memberId()))
+                .filter(volume -> !volume.content().rolledBack())
                 .count();
         if (!intact.isEmpty() && present >= majority && !now.isCopy()) {
             return Recovering.reject(
@@ -100,7 +101,8 @@ final class VolumeComparison {
                         : !content.clusterId().equals(clusterId)
                                 ? "is of cluster " + content.clusterId()
                                 : "has data up to log index " + content.lastSlot()
-                                        + (content.removed() ? ", of a removed member" : "");
+                                        + (content.removed() ? ", of a removed member" : "")
+                                        + (content.rolledBack() ? ", and was rolled back" : "");
         return "the volume of " + now.name(job.ordinal()) + " " + text;
     }
 }

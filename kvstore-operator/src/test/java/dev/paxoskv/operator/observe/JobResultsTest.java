@@ -17,7 +17,10 @@ class JobResultsTest {
 
     @Test
     void readsVolumes() {
-        assertThat(RecoveryViews.content(VOLUME)).isEqualTo(new VolumeContent("c", "m", 3, Set.of("v"), true, 9));
+        assertThat(RecoveryViews.content(VOLUME))
+                .isEqualTo(new VolumeContent("c", "m", 3, Set.of("v"), true, false, 9));
+        assertThat(RecoveryViews.content(VOLUME.replace("removed", "rolled_back")))
+                .isEqualTo(new VolumeContent("c", "m", 3, Set.of("v"), false, true, 9));
         assertThat(RecoveryViews.content("{\"empty\":true}")).isEqualTo(VolumeContent.EMPTY);
     }
 

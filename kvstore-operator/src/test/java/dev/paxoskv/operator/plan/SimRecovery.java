@@ -105,7 +105,8 @@ final class SimRecovery {
         }
         SimPaxos cluster = world.clusters.get(disk.clusterId);
         if (cluster == null) {
-            return new VolumeContent(disk.clusterId, disk.memberId, 1, Set.of(disk.memberId), false, disk.durable);
+            return new VolumeContent(
+                    disk.clusterId, disk.memberId, 1, Set.of(disk.memberId), false, false, disk.durable);
         }
         Set<String> voters = cluster.members.values().stream()
                 .filter(member -> member.voter)
@@ -117,6 +118,7 @@ final class SimRecovery {
                 cluster.epoch,
                 voters,
                 cluster.removed.contains(disk.memberId),
+                false,
                 disk.durable);
     }
 }

@@ -14,7 +14,7 @@ class VolumeComparisonTest {
             false,
             VolumeJob.State.DONE,
             "",
-            new VolumeContent("a", "m4", 1, Set.of("m0", "m1", "m2", "m3", "m4"), false, 10));
+            new VolumeContent("a", "m4", 1, Set.of("m0", "m1", "m2", "m3", "m4"), false, false, 10));
 
     private static final VolumeJob UNREADABLE =
             new VolumeJob(3, false, VolumeJob.State.FAILED, "cannot attach the volume", null);
@@ -25,6 +25,25 @@ class VolumeComparisonTest {
                 new ClusterObservation(intent, null, null, Memory.NONE, null, List.of(), List.of(), null, List.of());
         return new VolumeComparison(new ClusterState(seen), "a", List.of(readings))
                 .decide(new Intent.Recovery(-1, "a", 1, false, true));
+    }
+
+    private static VolumeJob ofThree(int ordinal, boolean rolledBack) {
+        return new VolumeJob(
+                ordinal,
+                false,
+                VolumeJob.State.DONE,
+                "",
+                new VolumeContent("a", "m" + ordinal, 1, Set.of("m0", "m1", "m2"), false, rolledBack, 10L + ordinal));
+    }
+
+    @Test
+    void recoversFromTheNewestVolumeOnlyIfAMajorityWasRolledBack() {
+        assertThat(decide(ofThree(0, true), ofThree(1, true), ofThree(2, false)))
+                .isInstanceOfSatisfying(
+                        Action.AdvanceRecovery.class,
+                        next -> assertThat(next.survivor()).isEqualTo(2));
+        assertThat(decide(ofThree(0, true), ofThree(1, false), ofThree(2, false)))
+                .isInstanceOf(Action.ClearRecovery.class);
     }
 
     /** The unreadable volume may have the newest writes, even if the majority is lost in any case. */
