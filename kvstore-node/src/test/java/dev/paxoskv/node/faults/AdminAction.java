@@ -10,6 +10,8 @@ enum AdminAction {
     MOVE(Kind.CORRECT),
     /** Restores a snapshot at another address, with the name and the list of a member. */
     REHEARSE(Kind.CORRECT),
+    /** Recovers a copy of a member as a second cluster, which answers at that member's address during its restart. */
+    REUSE_ADDRESS(Kind.CORRECT),
     /** Removes a member, and leaves it running. */
     REMOVE(Kind.SLIP),
     /** Starts a member on an empty directory. */
@@ -33,7 +35,11 @@ enum AdminAction {
     /** Lets a rolled-back member form a quorum with members that missed the same writes, before the others return. */
     FORK(Kind.DISASTER),
     /** Recovers one member, and then starts the others on their old directories. */
-    RECOVER(Kind.DISASTER);
+    RECOVER(Kind.DISASTER),
+    /** Restores a snapshot on one member with {@code --replaces}, while the others run. */
+    REPLACE(Kind.DISASTER),
+    /** Starts all members on copies of their directories from different moments, the newest one first. */
+    ROLL_BACK_ALL(Kind.DISASTER);
 
     /** The damage that an action may do. */
     enum Kind {

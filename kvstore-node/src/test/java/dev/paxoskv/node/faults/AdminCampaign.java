@@ -82,7 +82,8 @@ final class AdminCampaign {
         List<Machine> hit = switch (kind) {
             case CORRECT -> List.of();
             case SLIP, SPLIT -> action == AdminAction.COPY ? List.of() : List.of(target);
-            case DISASTER -> action == AdminAction.RECOVER ? untouched : site.machines();
+            case DISASTER ->
+                action == AdminAction.RECOVER || action == AdminAction.REPLACE ? untouched : site.machines();
         };
         hit.forEach(blameless::remove);
         blameless.replaceAll((machine, _) -> machine.load());

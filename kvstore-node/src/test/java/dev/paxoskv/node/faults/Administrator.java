@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
             case RESTART_ALL -> () -> restartAll(Machine::kill);
             case MOVE -> () -> move(target, others);
             case REHEARSE -> () -> rehearse(target);
+            case REUSE_ADDRESS -> () -> reuseAddress(target, others);
             case REMOVE -> () -> risk(others, "member", "remove", target.name());
             case WIPE -> () -> restart(target, target::wipe);
             case COPY -> () -> copy(target);
@@ -39,6 +42,12 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
             case RESTORE_EACH -> () -> restoreEach(snapshot(target));
             case FORK -> () -> fork(target, others);
             case RECOVER -> () -> recover(target, others);
+            case REPLACE ->
+                () -> restart(
+                        target,
+                        () -> target.restore(
+                                snapshot(target), Situation.Said.by(target).cluster()));
+            case ROLL_BACK_ALL -> () -> rollBackAll(target, others);
         };
         procedure.run();
     }
@@ -92,6 +101,32 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
                 .as("exclusions of the rehearsal")
                 .isEmpty();
         rehearsal.wipe();
+    }
+
+    /** The copy names its original as replaced, like one that release 0.3.0 has recovered. */
+    private void reuseAddress(Machine target, List<Machine> others) {
+        Machine copy = site.newMachine(target.name());
+        copy.install(target.image());
+        copy.recover();
+        target.stop();
+        copy.startAt(target);
+        copy.write();
+        others.forEach(each -> Eventually.holds(
+                () -> assertThat(copy.load().node().process().output()).contains("rejected peer " + each.name())));
+        others.forEach(Machine::write);
+        copy.wipe();
+        target.start();
+    }
+
+    private void rollBackAll(Machine newest, List<Machine> others) {
+        Map<Machine, Path> images = new HashMap<>();
+        others.forEach(each -> images.put(each, each.image()));
+        others.forEach(Machine::write);
+        newest.stop();
+        images.forEach(Machine::install);
+        newest.start();
+        Eventually.get(() -> Situation.Said.by(newest));
+        others.forEach(Machine::start);
     }
 
     private void copy(Machine original) {

@@ -63,6 +63,12 @@ final class Machine {
         startWith(List.copyOf(list.values()));
     }
 
+    /** Starts the node alone on the ports of a stopped one. Its cluster still lists its own. */
+    void startAt(Machine stopped) {
+        ports = stopped.ports;
+        startWith(List.of(this));
+    }
+
     void startWith(List<Machine> list) {
         Path file = site.newPath("cluster.json");
         try {
@@ -152,8 +158,13 @@ final class Machine {
     }
 
     void restore(Path snapshot) {
+        restore(snapshot, "none");
+    }
+
+    void restore(Path snapshot, String replaced) {
         wipe();
-        Site.offline(withAddresses("snapshot", "restore", snapshot.toString(), "--data-dir=" + data));
+        Site.offline(withAddresses(
+                "snapshot", "restore", snapshot.toString(), "--data-dir=" + data, "--replaces=" + replaced));
     }
 
     /** What a recovery of the stopped node would continue from. */
@@ -163,10 +174,9 @@ final class Machine {
 
     void recover() {
         site.note("  paxoskv recover on " + this);
+        String lost = inspect().path("cluster_id").asText();
         Site.offline(withAddresses(
-                "recover",
-                "--data-dir=" + data,
-                "--acknowledge-data-loss=" + inspect().path("cluster_id").asText()));
+                "recover", "--data-dir=" + data, "--acknowledge-data-loss=" + lost, "--replaces=" + lost));
     }
 
     /** Waits until the node has acknowledged a new write. */
