@@ -5,9 +5,13 @@ import dev.paxoskv.node.paxos.formation.JournalMark;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Comparison;
+import dev.paxoskv.node.paxos.standing.ContentComparison;
+import dev.paxoskv.node.paxos.standing.ContentRounds;
 import dev.paxoskv.node.paxos.standing.Digest;
 import dev.paxoskv.node.paxos.standing.OtherClusters;
 import dev.paxoskv.node.paxos.standing.Standing;
+import dev.paxoskv.peer.v1.ContentHash;
+import dev.paxoskv.peer.v1.ContentRound;
 import dev.paxoskv.peer.v1.Mark;
 import dev.paxoskv.peer.v1.PeerMessage.StateDigest;
 import dev.paxoskv.peer.v1.SavedHistory;
@@ -44,7 +48,27 @@ public final class StandingCodec {
                     .setUntilQuorum(rival.isProvisional());
         }
         state.others().ignored().forEach(cluster -> out.addIgnoredClusters(cluster.value()));
+        state.content().disputes().forEach(other -> out.addContentDisputes(other.value()));
+        ContentComparison.Hash outvotedBy = state.content().outvotedBy();
+        if (outvotedBy != null) {
+            out.setOutvotedBy(encode(outvotedBy));
+        }
         return out.build().toByteArray();
+    }
+
+    public static ContentHash encode(ContentComparison.Hash hash) {
+        return ContentHash.newBuilder()
+                .setRevision(hash.revision())
+                .setValue(hash.value())
+                .build();
+    }
+
+    public static ContentRound encode(ContentRounds.Progress progress) {
+        return ContentRound.newBuilder()
+                .setNumber(progress.round().number())
+                .setRevision(progress.round().revision())
+                .setFinished(progress.isFinished())
+                .build();
     }
 
     public static Mark encode(JournalMark mark) {
@@ -89,9 +113,21 @@ public final class StandingCodec {
         return new Standing.State(
                 new JournalHistory.State(new TreeMap<>(in.getWritersMap()), marks, in.getRolledBack()),
                 new Comparison.State(decode(in.getDigestsList()), in.getCompleteAfter(), differences),
+                new ContentComparison.State(
+                        in.getContentDisputesList().stream().map(MemberId::new).toList(),
+                        in.hasOutvotedBy() ? decode(in.getOutvotedBy()) : null),
                 new OtherClusters.State(rivals, ignored, cluster(in.getReplacedCluster()), in.getServed()),
                 in.getRetired(),
                 in.getDisplacement());
+    }
+
+    public static ContentComparison.Hash decode(ContentHash hash) {
+        return new ContentComparison.Hash(hash.getRevision(), hash.getValue());
+    }
+
+    public static ContentRounds.Progress decode(ContentRound round) {
+        return new ContentRounds.Progress(
+                new ContentRounds.Round(round.getNumber(), round.getRevision()), round.getFinished());
     }
 
     public static JournalMark decode(Mark mark) {

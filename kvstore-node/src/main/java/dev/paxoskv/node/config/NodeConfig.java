@@ -58,6 +58,7 @@ import java.util.function.Consumer;
  * @param revisionsInterval the time between two compactions by that number; zero for no fixed time
  * @param progressInterval the time between progress notifications of an idle watch; zero to follow the retention
  * @param scrub when and how fast it reads its data to find damage
+ * @param compareInterval the pause between two comparisons of its data with the other members; zero for none
  * @param issuers others whose tokens clients can log in with
  * @param tokens the tokens that a login returns
  * @param placement where it runs, and how much it should lead
@@ -92,6 +93,7 @@ public record NodeConfig(
         Duration revisionsInterval,
         Duration progressInterval,
         ScrubOptions scrub,
+        Duration compareInterval,
         List<IssuerOptions> issuers,
         TokenOptions tokens,
         Placement placement,
@@ -157,6 +159,7 @@ public record NodeConfig(
                     new ScrubOptions(
                             settings.storage().scrubInterval(),
                             settings.storage().scrubBytesPerSecond()),
+                    settings.storage().compareInterval(),
                     IssuerSettings.options(settings),
                     tokens(settings.login()),
                     new Placement(

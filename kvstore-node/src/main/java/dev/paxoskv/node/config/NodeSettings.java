@@ -451,6 +451,11 @@ public interface NodeSettings {
         @WithConverter(SizeSetting.class)
         long scrubBytesPerSecond();
 
+        /** The pause between two comparisons of the stored data with the other members; with 0, this node schedules none. */
+        @WithDefault("6h")
+        @WithConverter(DurationSetting.class)
+        Duration compareInterval();
+
         /** Whether a new data directory may contain the files of other programs. */
         @WithDefault("false")
         @WithConverter(StrictBoolean.class)

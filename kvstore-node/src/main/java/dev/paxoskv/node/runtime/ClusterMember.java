@@ -74,6 +74,7 @@ final class ClusterMember implements RenewalBackup {
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private @Nullable NodeStorage storage;
     private @Nullable Scrubber scrubber;
+    private @Nullable ContentCheck contentCheck;
     private @Nullable HistoryKeeper history;
     private volatile @Nullable SharedStanding standing;
     private Consumer<Verdict> verdicts = _ -> {};
@@ -120,7 +121,7 @@ final class ClusterMember implements RenewalBackup {
         NodeStorage opened = StorageEngines.named(config.engine())
                 .openUnloaded(config.dataDirectory(), config.storage().withListener(metrics));
         storage = opened;
-        Scrubber scrubs = new Scrubber(opened, config.scrub(), metrics::scrubbed);
+        Scrubber scrubs = new Scrubber(opened, config.scrub(), this::scrubbed);
         scrubber = scrubs;
         var _ = loaded.thenRun(scrubs::start);
         if (opened.isLoaded() || opened.genesis().isEmpty()) {
@@ -178,6 +179,15 @@ final class ClusterMember implements RenewalBackup {
 
     private CompletableFuture<Introduction> identify(FormationRunner runner, String address) {
         return identify.ask(address, runner.introduction().asStranger(), DISCOVERY_INTERVAL);
+    }
+
+    /** Checksums do not show what was wrong before it was written, so a comparison follows. */
+    private void scrubbed(long bytes) {
+        metrics.scrubbed(bytes);
+        SharedStanding known = standing;
+        if (known != null) {
+            known.report(now -> now.rounds().request());
+        }
     }
 
     private boolean isSteady(MemberId member) {
@@ -321,6 +331,7 @@ final class ClusterMember implements RenewalBackup {
                 System::currentTimeMillis);
         compaction = compacting;
         compacting.start();
+        contentCheck = ContentCheck.start(judge, running, config.compareInterval(), metrics::contentHashed);
         Publisher publishing = Publisher.of(service, config, clientScheme);
         publisher = publishing;
         Thread.ofPlatform().name("paxos-publish").daemon(true).start(() -> publishing.run(opened.journalEnd() > 0));
@@ -403,6 +414,9 @@ final class ClusterMember implements RenewalBackup {
         }
         if (compaction != null) {
             compaction.close();
+        }
+        if (contentCheck != null) {
+            contentCheck.close();
         }
         if (scrubber != null) {
             scrubber.close();

@@ -110,8 +110,8 @@ final class Consequences implements Consumer<Verdict>, AutoCloseable {
     private void draw(Verdict verdict) {
         Verdict before = obeyed;
         obeyed = verdict;
-        verdict.differing().stream()
-                .filter(member -> !before.differing().contains(member))
+        verdict.contradicting().stream()
+                .filter(member -> !before.contradicting().contains(member))
                 .forEach(this::differs);
         Exclusion exclusion = verdict.exclusion();
         if (Objects.equals(exclusion, before.exclusion())) {

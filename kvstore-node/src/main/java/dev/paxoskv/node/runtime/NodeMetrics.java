@@ -47,6 +47,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     private static final long SLOW_WRITE_NANOS = Duration.ofMillis(500).toNanos();
 
     private final AtomicLong scrubCompleted = new AtomicLong();
+    private final AtomicLong contentHashed = new AtomicLong();
     private final Map<String, AtomicLong> events = new ConcurrentHashMap<>();
     private final MeterRegistry registry;
     private final EtcdMetrics etcd;
@@ -86,6 +87,9 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                 .register(registry);
         checkpoints = Timer.builder("paxoskv.checkpoint")
                 .description("Time to write and sync a checkpoint")
+                .register(registry);
+        Gauge.builder("paxoskv.state.hashed.timestamp.seconds", contentHashed, AtomicLong::doubleValue)
+                .description("Time of the last hash for a comparison, in seconds since 1970; 0 if there was none")
                 .register(registry);
         Gauge.builder("paxoskv.scrub.completed.timestamp.seconds", scrubCompleted, AtomicLong::doubleValue)
                 .description("Time of the last completed scrub, in seconds since 1970; 0 if there was none")
@@ -293,6 +297,11 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
             LOG.warnf("%s is damaged near byte %d. Check the disk", file, position);
         }
         countEvent("paxoskv.file.damaged");
+    }
+
+    /** This member has hashed its keys and values for a comparison. */
+    void contentHashed() {
+        contentHashed.set(System.currentTimeMillis() / 1000);
     }
 
     /** A scrub has read this number of bytes. */

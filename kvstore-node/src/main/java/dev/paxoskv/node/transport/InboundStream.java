@@ -92,6 +92,9 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
             if (!isStillAdmitted() || !believes(probe.getMarksList(), probe.getDigestsList())) {
                 return;
             }
+            if (located) {
+                identities().standing().probedBy(from, probe);
+            }
             streams.guests()
                     .hasSpace(
                             from,
@@ -103,7 +106,12 @@ final class InboundStream implements StreamObserver<ConnectRequest> {
             streams.guests().tokenUses().heard().accept(probe.getUsedTokensList());
         }
         reply(ConnectReply.newBuilder()
-                .setProbe(probe.toBuilder().clearUsedTokens().clearMarks().clearDigests())
+                .setProbe(probe.toBuilder()
+                        .clearUsedTokens()
+                        .clearMarks()
+                        .clearDigests()
+                        .clearContentRound()
+                        .clearContentHash())
                 .build());
     }
 

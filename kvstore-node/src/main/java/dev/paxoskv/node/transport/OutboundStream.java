@@ -66,6 +66,9 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
         /** Returns why the stream must not be used, although this process has accepted it; empty if it may. */
         Optional<String> objection(Instance callee);
 
+        /** Begins a probe with this member's part in the comparison of the stored data. */
+        Probe.Builder newProbe();
+
         /** Returns the marks of all members. */
         List<Mark> marks();
 
@@ -233,7 +236,7 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
     private void report(MemberSpace space, List<Long> usedTokens) {
         reportedFull = space.isFull();
         send(ConnectRequest.newBuilder()
-                .setProbe(Probe.newBuilder()
+                .setProbe(owner.newProbe()
                         .setNumber(probe)
                         .addAllUsedTokens(usedTokens)
                         .addAllMarks(owner.marks())

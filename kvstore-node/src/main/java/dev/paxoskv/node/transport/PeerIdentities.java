@@ -66,6 +66,7 @@ final class PeerIdentities {
                 .setProcess(standing.process())
                 .setStartedAt(self.address())
                 .setRolledBack(standing.isRolledBack())
+                .setOutvoted(standing.outvotedBy().isPresent())
                 .addAllMarks(standing.marksOf(peer))
                 .addAllDigests(standing.digestsFor(peer))
                 .build();
@@ -149,6 +150,8 @@ final class PeerIdentities {
 
     private void locatedBy(MemberId member, Instance callee) {
         standing.met(member, callee);
+        // only from an answer, because the handshake of a caller is checked again when it is outdated
+        standing.report(now -> now.content().concedes(member, callee.getOutvoted()));
         standing.report(Standing::located);
     }
 

@@ -13,6 +13,7 @@ import dev.paxoskv.peer.v1.Handshake;
 import dev.paxoskv.peer.v1.Instance;
 import dev.paxoskv.peer.v1.Mark;
 import dev.paxoskv.peer.v1.PeerMessage;
+import dev.paxoskv.peer.v1.Probe;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -315,6 +316,11 @@ final class PeerLink implements OutboundStream.Owner {
     @Override
     public Optional<String> objection(Instance callee) {
         return home.identities().checkCallee(peer, detour, callee);
+    }
+
+    @Override
+    public Probe.Builder newProbe() {
+        return home.identities().standing().newProbe();
     }
 
     @Override

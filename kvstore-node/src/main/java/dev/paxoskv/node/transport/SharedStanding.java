@@ -5,6 +5,7 @@ import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.JournalMark;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Advice;
+import dev.paxoskv.node.paxos.standing.ContentComparison;
 import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.peer.v1.ConnectReply;
@@ -13,6 +14,7 @@ import dev.paxoskv.peer.v1.Handshake;
 import dev.paxoskv.peer.v1.Instance;
 import dev.paxoskv.peer.v1.Mark;
 import dev.paxoskv.peer.v1.PeerMessage.StateDigest;
+import dev.paxoskv.peer.v1.Probe;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -84,10 +86,37 @@ public final class SharedStanding {
         if (rolledBack) {
             return Optional.of(new Admission.Denied(ConnectReply.Reason.REASON_ROLLED_BACK, Advice.rolledBack(self)));
         }
+        Optional<ContentComparison.Hash> ofMajority = outvotedBy();
+        if (ofMajority.isPresent()) {
+            return Optional.of(new Admission.Denied(
+                    ConnectReply.Reason.REASON_DIVERGED,
+                    Advice.wrongContent(self, ofMajority.get().revision())));
+        }
         return verdict.differing().contains(member)
                 ? Optional.of(new Admission.Denied(
                         ConnectReply.Reason.REASON_DIVERGED, Advice.difference(member, List.of(self))))
                 : Optional.empty();
+    }
+
+    /** See {@link ContentComparison#outvotedBy}. Takes no lock while the data is trusted. */
+    Optional<ContentComparison.Hash> outvotedBy() {
+        return verdict.isDisputed() ? get(now -> now.content().outvotedBy()) : Optional.empty();
+    }
+
+    /** Begins a probe with this member's part in the comparison of the stored data. */
+    synchronized Probe.Builder newProbe() {
+        Probe.Builder probe = Probe.newBuilder()
+                .setContentRound(StandingCodec.encode(standing.rounds().progress()));
+        standing.content().own().map(StandingCodec::encode).ifPresent(probe::setContentHash);
+        return probe;
+    }
+
+    /** Receives that part from a process that is known to be the member. */
+    void probedBy(MemberId member, Probe probe) {
+        report(now -> {
+            now.rounds().heard(member, probe.hasContentRound() ? StandingCodec.decode(probe.getContentRound()) : null);
+            now.content().heard(member, probe.hasContentHash() ? StandingCodec.decode(probe.getContentHash()) : null);
+        });
     }
 
     /** Adds the newest digest, and a mark that covers every promise and vote that was passed to the transport before. */

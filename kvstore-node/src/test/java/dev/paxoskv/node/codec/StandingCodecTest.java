@@ -7,6 +7,7 @@ import dev.paxoskv.node.paxos.formation.JournalMark;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Comparison;
+import dev.paxoskv.node.paxos.standing.ContentComparison;
 import dev.paxoskv.node.paxos.standing.Digest;
 import dev.paxoskv.node.paxos.standing.OtherClusters;
 import dev.paxoskv.node.paxos.standing.Standing;
@@ -25,6 +26,7 @@ class StandingCodecTest {
         Standing.State state = new Standing.State(
                 new JournalHistory.State(new TreeMap<>(Map.of(4L, 5L)), List.of(new JournalMark(other, 6, 7)), true),
                 new Comparison.State(List.of(new Digest(8, -9, true)), 3, new TreeMap<>(Map.of(other, 8L))),
+                new ContentComparison.State(List.of(other), new ContentComparison.Hash(12, -13)),
                 new OtherClusters.State(List.of(rival), List.of(new ClusterId(10)), new ClusterId(11), true),
                 true,
                 "elsewhere");

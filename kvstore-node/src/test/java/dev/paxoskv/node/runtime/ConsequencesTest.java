@@ -162,6 +162,17 @@ class ConsequencesTest {
                 .withMessageContaining("why");
     }
 
+    @Test
+    void otherStoredDataIsAnAlarmAndHoldsNothing() {
+        List<MemberId> other = List.of(new MemberId(2));
+        consequences.accept(Verdict.IN);
+        consequences.accept(new Verdict(null, List.of(), false, Trust.UNCONFIRMED, other));
+        assertThat(gate.hold()).isNull();
+        pass(60);
+        assertThat(differences).isEqualTo(other);
+        assertThat(dismissals).isZero();
+    }
+
     private CompletableFuture<?> heldRequest() {
         consequences.accept(Verdict.IN);
         consequences.accept(diverged(Trust.UNCONFIRMED, "why"));
@@ -169,7 +180,8 @@ class ConsequencesTest {
     }
 
     private static Verdict diverged(Trust trust, String text) {
-        return new Verdict(new Exclusion(Cause.DIVERGED, text, false), List.of(new MemberId(2)), false, trust);
+        return new Verdict(
+                new Exclusion(Cause.DIVERGED, text, false), List.of(new MemberId(2)), false, trust, List.of());
     }
 
     private static Verdict out(Cause cause, boolean isFinal) {

@@ -10,9 +10,12 @@ import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.standing.ContentComparison.Hash;
+import dev.paxoskv.node.paxos.standing.ContentRounds.Round;
 import dev.paxoskv.node.paxos.standing.Digest;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
+import dev.paxoskv.node.paxos.standing.Verdict;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +135,40 @@ class CopiesTest {
         member.stop();
         member.start();
         assertThat(member.standing.verdict().differing()).containsExactly(peer.self.member());
+    }
+
+    @Test
+    void aMemberWithOtherStoredDataLeavesUntilItHasTheHashOfTheMajority() {
+        TestNode third = node(3);
+        Configuration all = configuration(1, peer, member, third);
+        for (TestNode each : nodes) {
+            each.start();
+            each.transport().members(all, all);
+        }
+        Await.until("a round spreads", TestNode.PATIENCE, () -> {
+            peer.standing.report(now -> now.rounds().tick(7, 0));
+            return member.standing.get(now -> now.rounds().open()).equals(Optional.of(new Round(1, 7)));
+        });
+        nodes.forEach(each ->
+                each.standing.report(now -> now.content().hashed(new Hash(7, each.equals(member) ? 2 : 1))));
+
+        assertThat(awaitExclusion(member, Cause.DIVERGED)).contains("a majority at revision 7");
+        awaitReport(peer, member, "its data differs");
+        exchange(peer, third);
+        peer.stop();
+        peer.start();
+        peer.transport().members(all, all);
+        Await.until(
+                "a new process learns of the alarm",
+                TestNode.PATIENCE,
+                () -> peer.standing.verdict().corrupt(peer.self.member()).equals(List.of(member.self.member())));
+
+        member.standing.report(now -> now.content().hashed(new Hash(7, 1)));
+        exchange(peer, member);
+        Await.until(
+                "the alarm ends",
+                TestNode.PATIENCE,
+                () -> nodes.stream().allMatch(each -> each.standing.verdict().equals(Verdict.IN)));
     }
 
     @Test

@@ -35,7 +35,7 @@ final class OldMembers {
             AFTER_FOURTH_RELEASE,
             Pattern.compile("cluster-(exit-when-excluded|prepare-reservations)|compaction-revisions-interval"
                     + "|grpc-keepalive-min-time|peer-tls-client-"
-                    + "|login-required|storage-shared-directory"));
+                    + "|login-required|storage-(compare-interval|shared-directory)"));
 
     private record Setting(String name, int level, boolean isUsed) {}
 

@@ -428,13 +428,18 @@ public final class ReadView {
      */
     public long hash(long atRevision, Runnable beforeKey) {
         authorization().requireAdministrator();
+        try (Hold _ = hold()) {
+            return hash(at(atRevision), atRevision, beforeKey);
+        }
+    }
+
+    /** Returns the state after a readable revision. Requires an open {@link #hold()}. */
+    StateView at(long atRevision) {
         if (atRevision > revision || atRevision < compactRevision) {
             throw new IllegalArgumentException("revision " + atRevision + " is not between the compacted revision "
                     + compactRevision() + " and the current one " + revision);
         }
-        try (Hold _ = hold()) {
-            return hash(atRevision == revision ? view : view.at(atRevision), atRevision, beforeKey);
-        }
+        return atRevision == revision ? view : view.at(atRevision);
     }
 
     private static long hash(StateView at, long atRevision, Runnable beforeKey) {

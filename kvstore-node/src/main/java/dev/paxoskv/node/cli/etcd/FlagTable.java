@@ -44,6 +44,7 @@ final class FlagTable {
             row(COPIED, "max-request-bytes=0", "max-request-bytes"),
             row(COPIED, "snapshot-catchup-entries=0", "storage.tail-entries"),
             row(COPIED, "watch-progress-notify-interval=0s", "watch.progress-interval"),
+            row(MAPPED, "corrupt-check-time", "sets `storage.compare-interval`, unless it is 0"),
             row(MAPPED, "log-level", "sets the log level"),
             row(REJECTED, "force-new-cluster=false", "use `paxoskv recover` on the stopped node"),
             row(
@@ -72,9 +73,9 @@ final class FlagTable {
             row(IGNORED, "downgrade-check-time", "the call `Downgrade` accepts no version"),
             row(
                     IGNORED,
-                    "corrupt-check-time compact-hash-check-time experimental-compact-hash-check-enabled=false"
+                    "compact-hash-check-time experimental-compact-hash-check-enabled=false"
                             + " experimental-initial-corrupt-check=false",
-                    "the checks for corruption are always on"),
+                    "members compare their histories all the time, and their keys after each `storage.compare-interval`"),
             row(
                     IGNORED,
                     "feature-gates experimental-txn-mode-write-with-shared-buffer=true",

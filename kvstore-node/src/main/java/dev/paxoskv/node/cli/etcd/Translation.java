@@ -54,6 +54,7 @@ final class Translation {
         if (flags.number("quota-backend-bytes") > 0) {
             settings.set("storage.data-quota", flags.number("quota-backend-bytes"));
         }
+        flags.given("corrupt-check-time").ifPresent(time -> compareInterval(time, settings, warnings));
         flags.given("log-level").ifPresent(level -> logLevel(level, settings));
         return settings.properties();
     }
@@ -108,6 +109,19 @@ final class Translation {
             }
         } catch (IllegalArgumentException invalid) {
             warnings.accept("--grpc-keepalive-min-time is ignored: " + invalid.getMessage());
+        }
+    }
+
+    /** Releases have accepted any value, so an invalid one is only a warning. */
+    private static void compareInterval(String text, Settings settings, Consumer<String> warnings) {
+        // etcd's file counts nanoseconds, but a number below a second has more likely lost its unit
+        String time = text.matches("\\d{10,}") ? text + "ns" : text;
+        try {
+            if (!Durations.parse(time).isZero()) {
+                settings.set("storage.compare-interval", time);
+            }
+        } catch (IllegalArgumentException invalid) {
+            warnings.accept("--corrupt-check-time is ignored: " + invalid.getMessage());
         }
     }
 

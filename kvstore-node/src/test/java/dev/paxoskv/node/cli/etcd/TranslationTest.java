@@ -13,6 +13,7 @@ import dev.paxoskv.node.tls.TlsOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,20 @@ class TranslationTest {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> Translated.of(line).config())
                 .withMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "corrupt-check-time=5s, PT5S, 0",
+        "experimental-corrupt-check-time=60000000000, PT1M, 0",
+        "corrupt-check-time=0s, PT6H, 0",
+        "corrupt-check-time=5, PT6H, 1",
+        "corrupt-check-time=-1h, PT6H, 1"
+    })
+    void theTimeOfTheCorruptionCheckIsUsedOrWarnedOf(String flag, Duration interval, int warnings) {
+        Translated result = Translated.of("--" + flag);
+        assertThat(result.config().compareInterval()).isEqualTo(interval);
+        assertThat(result.warnings()).hasSize(warnings);
     }
 
     @Test

@@ -54,6 +54,13 @@ public final class Advice {
                 + " stays out, " + replace(member);
     }
 
+    /** Says why a member with wrong keys or values stays out, in the same words on both sides. */
+    public static String wrongContent(MemberId member, long revision) {
+        return "the data of member " + member + " differs from that of a majority at revision " + revision
+                + ". Check the memory and the disk of its machine, and restart the node, which then reads its data again."
+                + " If it stays out, " + replace(member);
+    }
+
     static String outvoted(MemberId member, Collection<MemberId> others, long slot) {
         return difference(member, others) + ". A majority contradicts this node's data at log index " + slot
                 + ". If this node stays out, " + replace(member);

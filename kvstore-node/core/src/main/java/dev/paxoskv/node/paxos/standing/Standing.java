@@ -32,6 +32,8 @@ public final class Standing {
     private final MemberId self;
     private final JournalHistory journal;
     private final Comparison comparison;
+    private final ContentComparison content;
+    private final ContentRounds rounds = new ContentRounds();
     private final OtherClusters others;
     private final Set<MemberId> accepting = new TreeSet<>();
 
@@ -53,6 +55,7 @@ public final class Standing {
     public record State(
             JournalHistory.State journal,
             Comparison.State comparison,
+            ContentComparison.State content,
             OtherClusters.State others,
             boolean retired,
             String displacement) {
@@ -66,6 +69,7 @@ public final class Standing {
             return new State(
                     JournalHistory.State.empty(),
                     new Comparison.State(List.of(), 0, new TreeMap<>()),
+                    ContentComparison.State.EMPTY,
                     new OtherClusters.State(List.of(), List.of(), lost, false),
                     false,
                     "");
@@ -83,6 +87,7 @@ public final class Standing {
                     cause == Cause.DIVERGED
                             ? new Comparison.State(comparison.digests(), comparison.completeAfter(), new TreeMap<>())
                             : comparison,
+                    cause == Cause.DIVERGED ? ContentComparison.State.EMPTY : content,
                     cause == Cause.SECOND_CLUSTER ? others.ignoringAll() : others,
                     retired,
                     cause == Cause.OTHER_ADDRESS ? "" : displacement);
@@ -99,6 +104,7 @@ public final class Standing {
         this.self = self;
         journal = new JournalHistory(self, saved.journal(), process, journalEnd);
         comparison = new Comparison(saved.comparison());
+        content = new ContentComparison(self, saved.content(), this::isMajority);
         others = new OtherClusters(saved.others());
         retired = saved.retired();
         displacement = saved.displacement();
@@ -106,7 +112,7 @@ public final class Standing {
 
     /** Returns the state to save. */
     public State state() {
-        return new State(journal.state(), comparison.state(), others.state(), retired, displacement);
+        return new State(journal.state(), comparison.state(), content.state(), others.state(), retired, displacement);
     }
 
     /** Takes the evidence of a rollback. */
@@ -117,6 +123,16 @@ public final class Standing {
     /** Takes the evidence of different data. */
     public Comparison comparison() {
         return comparison;
+    }
+
+    /** Takes the hashes of the stored data. */
+    public ContentComparison content() {
+        return content;
+    }
+
+    /** Decides when to compute these hashes. */
+    public ContentRounds rounds() {
+        return rounds;
     }
 
     /** The clusters that this node knows beside its own. */
@@ -130,6 +146,7 @@ public final class Standing {
         if (!current.isEmpty()) {
             leaving = current.getLast().isRemoved(self);
             comparison.forget(current.getLast().removed());
+            current.getLast().removed().forEach(content::forget);
         }
     }
 
@@ -169,6 +186,8 @@ public final class Standing {
     public void disconnected(MemberId member) {
         accepting.remove(member);
         comparison.discount(member);
+        content.disconnected(member);
+        rounds.heard(member, null);
     }
 
     /** The node at an address has answered this one, which has these settings and this introduction. */
@@ -229,9 +248,11 @@ public final class Standing {
         List<MemberId> differing = comparison.differing();
         Trust history = trustInHistory(differing);
         Exclusion exclusion = exclusion(differing, history);
-        return exclusion == null && differing.isEmpty() && !copying
+        List<MemberId> suspects = content.suspects();
+        Trust worst = history.compareTo(content.trust()) > 0 ? history : content.trust();
+        return exclusion == null && differing.isEmpty() && suspects.isEmpty() && !copying
                 ? Verdict.IN
-                : new Verdict(exclusion, differing, copying, history);
+                : new Verdict(exclusion, differing, copying, worst, suspects);
     }
 
     /** Of several causes, the first one has the right advice. For example, a copy must not advise to replace its original. */
@@ -253,6 +274,10 @@ public final class Standing {
         }
         if (journal.isRolledBack()) {
             return new Exclusion(Cause.ROLLED_BACK, Advice.rolledBack(self), true);
+        }
+        Optional<ContentComparison.Hash> ofMajority = content.outvotedBy();
+        if (ofMajority.isPresent()) {
+            return diverged(Advice.wrongContent(self, ofMajority.get().revision()));
         }
         return switch (history) {
             case TRUSTED -> null;

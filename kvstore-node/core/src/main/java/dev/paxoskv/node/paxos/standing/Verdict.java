@@ -2,6 +2,7 @@ package dev.paxoskv.node.paxos.standing;
 
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param differing the members whose data differs from its own. It exchanges no messages with them
  * @param standsBy whether load balancers must keep away, because an etcd may have newer data. It answers clients that ask it
  * @param trust what the comparisons with other members say about its data
+ * @param suspects the members that store other keys or values, although they have applied the same commands
  */
-public record Verdict(@Nullable Exclusion exclusion, List<MemberId> differing, boolean standsBy, Trust trust) {
+public record Verdict(
+        @Nullable Exclusion exclusion,
+        List<MemberId> differing,
+        boolean standsBy,
+        Trust trust,
+        List<MemberId> suspects) {
     /** Nothing speaks against the node. */
     public static final Verdict IN = new Verdict(null, List.of());
 
@@ -31,7 +38,7 @@ public record Verdict(@Nullable Exclusion exclusion, List<MemberId> differing, b
     }
 
     public Verdict(@Nullable Exclusion exclusion, List<MemberId> differing, boolean standsBy) {
-        this(exclusion, differing, standsBy, Trust.TRUSTED);
+        this(exclusion, differing, standsBy, Trust.TRUSTED, List.of());
     }
 
     /** Whether no member may copy the state of this one, because the copy would then count as a second opinion. */
@@ -52,8 +59,24 @@ public record Verdict(@Nullable Exclusion exclusion, List<MemberId> differing, b
         return exclusion != null && exclusion.cause() == cause;
     }
 
-    /** The members whose data is in doubt, as this member sees it: the other ones only if a majority has confirmed its own. */
+    /** The members whose data is in doubt, as this member sees it: itself too, unless a majority has confirmed its own. */
     public List<MemberId> corrupt(MemberId self) {
-        return isOut() && !differing.isEmpty() ? List.of(self) : differing;
+        if (trust == Trust.OUTVOTED || (isOut() && !differing.isEmpty())) {
+            return List.of(self);
+        }
+        return isDisputed()
+                ? Stream.concat(Stream.of(self), contradicting().stream())
+                        .sorted()
+                        .toList()
+                : contradicting();
+    }
+
+    /** The members with another history or other stored data. */
+    public List<MemberId> contradicting() {
+        return suspects.isEmpty()
+                ? differing
+                : Stream.concat(differing.stream(), suspects.stream())
+                        .distinct()
+                        .toList();
     }
 }
