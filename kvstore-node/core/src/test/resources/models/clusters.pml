@@ -4,7 +4,7 @@
  *
  * Member 0 is stopped, and may be removed while others are down. The new node is founded or restored, in its place or at an
  * address of its own, from where it can borrow that of member 0. It may name the old cluster as replaced at either address,
- * as each recovery of release 0.3.0 does, or have the same id. Claims are saved, so a node keeps them while it is down.
+ * as each recovery of release 0.3 does, or have the same id. Claims are saved, so a node keeps them while it is down.
  */
 #include "common.h"
 

@@ -103,7 +103,7 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
         rehearsal.wipe();
     }
 
-    /** The copy names its original as replaced, like one that release 0.3.0 has recovered. */
+    /** The copy names its original as replaced, like one that release 0.3 has recovered. */
     private void reuseAddress(Machine target, List<Machine> others) {
         Machine copy = site.newMachine(target.name());
         copy.install(target.image());
