@@ -166,7 +166,7 @@ final class TlsSettings {
                 policy(peer.allowedNames(), peer.allowedHosts()));
     }
 
-    /** An unusable second certificate is only a warning if the first one can take its place, as with release 0.3.0. */
+    /** An unusable second certificate is only a warning if the first one can take its place, as with release 0.3. */
     private TlsOptions withClientCertificate(TlsOptions single) {
         if (!isAnySet(peer.clientCertFile(), peer.clientKeyFile())
                 || !(single.certificate() instanceof PemFiles files)) {

@@ -98,7 +98,7 @@ final class Translation {
         }
     }
 
-    /** Only lowers the limit, because a higher one would disconnect clients that releases up to 0.3.0 serve. */
+    /** Only lowers the limit, because a higher one would disconnect clients that releases up to 0.3 serve. */
     private static void pingInterval(String text, Settings settings, Consumer<String> warnings) {
         try {
             Duration time = Durations.parse(text, ChronoUnit.NANOS); // the unit of etcd's YAML file
