@@ -173,7 +173,12 @@ init {
   byte member;
   atomic {
     select (fork : 1 .. SLOTS);
-    if :: branch[1] = true :: branch[1] = true; damage = true :: skip fi;
+    if
+    :: branch[1] = true
+    :: !DEFECT || PLANTED(disputed_sends_snapshot) || PLANTED(unconfirmed_is_outvoted) -> /* the others need no damage */
+       branch[1] = true; damage = true
+    :: skip
+    fi;
     run judging(0, 1); run judging(1, 0);
     for (member : 2 .. MEMBERS - 1) { run witness(member) }
   }
