@@ -48,7 +48,27 @@ public final class CallMemory {
             return true;
         }
         hasReserved = true;
-        return answer.reserve(bytes, () -> later(retry));
+        long asked = memory.answers().now();
+        return answer.reserve(bytes, () -> later(() -> resume(asked, retry)));
+    }
+
+    /**
+     * After a long wait, the client must answer a ping to keep its reservation. Otherwise the memory of suspended clients would go
+     * to the next suspended ones.
+     */
+    private void resume(long asked, Runnable retry) {
+        Http2Intake intake = connection.intake();
+        if (intake == null
+                || memory.answers().now() - asked < Pings.FRESH.toNanos()
+                || intake.pings().wasJustAnswered()) {
+            retry.run();
+            return;
+        }
+        Scope deadline = call.schedule(connection.loop(), Pings.FRESH, answer::release);
+        intake.pings().send(call, () -> {
+            deadline.end();
+            retry.run();
+        });
     }
 
     /**

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. It has no thread and does no I/O. The limits for calls bound its queues.
  */
 public final class Ledger {
-    /** A reservation is an estimate. Up to this multiple of it, the real bytes are never refused. */
-    private static final int TOLERANCE = 4;
+    /** Up to this multiple of a reservation, the real bytes are never refused. JSON needs six for a control character. */
+    private static final int TOLERANCE = 8;
 
     private final BufferPool main;
     private final BufferPool spare;

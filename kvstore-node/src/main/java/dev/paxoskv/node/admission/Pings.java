@@ -3,16 +3,17 @@ package dev.paxoskv.node.admission;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /** Tells whether a client of HTTP/2 runs, and how distant it is. One ping at a time, on the event loop of the connection. */
 final class Pings {
     /** Differs from the data of the pings of gRPC and Vert.x. */
     static final long DATA = 0x726f6f6dL;
 
-    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** How long a sign of life counts, and how long the next one may take. */
+    static final Duration FRESH = Duration.ofSeconds(1);
 
     private final ClientConnection connection;
     private final Http2ConnectionHandler http2;
@@ -20,7 +21,7 @@ final class Pings {
     private boolean isOpen;
     private long sent;
     private long roundTrip;
-    private volatile long answered = System.nanoTime() - FRESH_NANOS;
+    private volatile long answered = System.nanoTime() - FRESH.toNanos();
 
     Pings(ClientConnection connection, Http2ConnectionHandler http2) {
         this.connection = connection;
@@ -60,7 +61,7 @@ final class Pings {
 
     /** Any thread. */
     boolean wasJustAnswered() {
-        return System.nanoTime() - answered < FRESH_NANOS;
+        return System.nanoTime() - answered < FRESH.toNanos();
     }
 
     /** The shortest round trip in nanoseconds; 0 before the first answer. */

@@ -111,6 +111,10 @@ public final class UnreadAnswers {
         return answers.stream().filter(answer -> answer.isStalled(now)).toList();
     }
 
+    long now() {
+        return clock.getAsLong();
+    }
+
     public Ledger ledger() {
         return ledger;
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param limits the cause of each limit by its name, since the member that asks may have a version without that limit
  * @param classes the limits of each throttled class in words, by its name
- * @param shortages the memory that clients have waited for; null from a member of 0.3.0
+ * @param shortages the memory that clients have waited for; null from an older member
  */
 public record Pressure(
         Map<String, String> limits,
@@ -40,14 +40,15 @@ public record Pressure(
      * @param of "requests" or "answers"
      * @param holder the address of the client that held the most
      */
-    public record Shortage(String of, String holder, long heldBytes, long limitBytes) {
+    public record Shortage(String port, String of, String holder, long heldBytes, long limitBytes) {
         private Alarm notice(String member, boolean namesClient) {
             return Alarm.warning(
                     "memory_wait",
                     String.format(
                             Locale.ROOT,
-                            "In the last minute, %s waited a second or longer for memory on %s. %s held the most: %.1f of %.1f MiB.",
+                            "In the last minute, %s waited a second or longer for the memory of the %s port on %s. %s held the most: %.1f of %.1f MiB.",
                             of,
+                            port,
                             member,
                             namesClient ? "The client at " + holder : "One client",
                             heldBytes / MIB,

@@ -257,7 +257,7 @@ public final class EtcdServer {
             PortBudgets budgets = new PortBudgets(
                     limits.connections(), limits.calls(), limits.lastingCallsOfConnection(), limits.memory());
             budgets.report(its.metrics::budget, "grpc");
-            its.services.memory().add("grpc", limits.memory());
+            its.services.memory().add("gRPC", limits.memory());
             CallLimits callLimits = new CallLimits(budgets, its.tls);
             LeaderRequirement leader =
                     new LeaderRequirement(() -> !its.services.status().leader().equals(Ballot.ZERO), workers);

@@ -46,12 +46,13 @@ public final class PortMemory {
     /** The ledgers in which a wait has taken a second within the last minute. */
     List<Pressure.Shortage> shortages() {
         return Stream.of(Use.values())
-                .flatMap(use -> ledgers(use).flatMap(ledger -> shortage(use, ledger)))
+                .flatMap(use -> ports.entrySet().stream()
+                        .flatMap(port -> shortage(port.getKey(), use, use.of(port.getValue()))))
                 .toList();
     }
 
-    private static Stream<Pressure.Shortage> shortage(Use use, Ledger ledger) {
+    private static Stream<Pressure.Shortage> shortage(String port, Use use, Ledger ledger) {
         return ledger.waits().recentCause().stream()
-                .map(most -> new Pressure.Shortage(use.text, most.client(), most.bytes(), ledger.limit()));
+                .map(most -> new Pressure.Shortage(port, use.text, most.client(), most.bytes(), ledger.capacity()));
     }
 }

@@ -77,8 +77,8 @@ class LedgerTest {
         Call call = new Call("client", MB);
         Ledgers.exhaust(ledger, new Scope());
         Ledger.Charge charge = call.claim.charge(call.scope);
-        assertThat(charge.set(4 * MB)).isTrue();
-        assertThat(charge.set(4 * MB + 1)).isFalse();
+        assertThat(charge.set(8 * MB)).isTrue();
+        assertThat(charge.set(8 * MB + 1)).isFalse();
         assertThat(ledger.claim("client", call.scope).charge(call.scope).set(1)).isFalse();
     }
 

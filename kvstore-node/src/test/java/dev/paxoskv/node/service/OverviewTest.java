@@ -176,7 +176,7 @@ class OverviewTest {
         assertThat(notices(ALICE))
                 .singleElement()
                 .asString()
-                .contains("answers waited", "on peer", "slow:1 held the most: 4.0 of 8.0 MiB");
+                .contains("answers waited", "grpc port on peer", "slow:1 held the most: 4.0 of 10.0 MiB");
         clock.addAndGet(Duration.ofMinutes(1).toNanos());
         assertThat(notices(ALICE)).isEmpty();
     }

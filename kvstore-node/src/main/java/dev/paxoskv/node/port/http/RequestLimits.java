@@ -67,7 +67,7 @@ public final class RequestLimits {
                                 arriving.memory()),
                         services.rejections()));
         gate.budgets().report(metrics::budget, "http");
-        services.memory().add("http", memory);
+        services.memory().add("HTTP", memory);
     }
 
     RequestLimits(Exchanges exchanges, Gate gate) {

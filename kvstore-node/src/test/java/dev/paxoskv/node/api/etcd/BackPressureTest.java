@@ -161,6 +161,24 @@ class BackPressureTest {
     }
 
     @Test
+    void aClientThatWasSuspendedDuringItsWaitLeavesItsRoomToOthers() throws IOException {
+        put("k", 500_000);
+        Scope others = new Scope();
+        Ledgers.occupy(answers, others);
+        try (RawHttp2 suspended = new RawHttp2(etcd.port, 0)) {
+            int get = suspended.begin("etcdserverpb.KV/Range");
+            suspended.sendRequest(get, ALL.toByteArray());
+            Await.until("the answer waits", PATIENCE, () -> answers.waits().waiting() == 1);
+            clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            others.end();
+            byte[] ping = suspended.awaitPing();
+            Await.until("its room is free", PATIENCE, () -> answers.used() == 0);
+            suspended.answerPing(ping);
+            assertThat(suspended.awaitsMessage(get)).isTrue();
+        }
+    }
+
+    @Test
     void aDistantClientMaySendWholeRequestsUntilOneHasToWait() throws IOException {
         Scope others = new Scope();
         try (RawHttp2 distant = new RawHttp2(etcd.port, 65_535)) {
