@@ -266,7 +266,7 @@ public final class Subscription<M> implements AutoCloseable {
 
     private void deliver(Delivery turn) {
         // takesNext comes first, because it also selects the class of the turn after a pause of the client
-        while (!closed && !reading && turn.takesNext() && client.isReady() && findsRoom()) {
+        while (!closed && !reading && turn.takesNext() && isClientReady() && findsRoom()) {
             if (large != null) {
                 readPart(large);
                 return;
@@ -304,6 +304,12 @@ public final class Subscription<M> implements AutoCloseable {
             }
             sending = null;
         }
+    }
+
+    private boolean isClientReady() {
+        boolean isReady = client.isReady();
+        outbox.setReady(isReady);
+        return isReady;
     }
 
     /** Large events wait in the outbox, where the watchers of all streams share them, until their copy has room. */

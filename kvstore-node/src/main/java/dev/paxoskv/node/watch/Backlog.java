@@ -5,16 +5,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of the events that wait in all outboxes. A change that waits in several of them counts once. Any thread.
  *
  * <p>At the limit, the streams of clients that have not read for a second end, the slowest first. Other clients get one
- * batch of events at a time.
+ * batch of events at a time, and the catch-up slows down for them. A stream that only waits for the node has ten seconds, unless
+ * the events reach twice the limit.
  */
 final class Backlog {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PATIENCE_IF_READY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int ENTRY_BYTES = 150;
 
@@ -59,9 +63,20 @@ final class Backlog {
         return bytes.get() > limit.getAsLong();
     }
 
+    /** Gives the clients a moment to take their events, if it is full. */
+    void pace() {
+        long begun = System.nanoTime();
+        while (isFull() && System.nanoTime() - begun < CHECK_NANOS) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
     /** Makes room if necessary. Not to be called with the lock of an outbox. */
     void limit() {
-        long now = System.nanoTime();
+        limit(System.nanoTime());
+    }
+
+    void limit(long now) {
         long last = lastCheck.get();
         if (!isFull() || now - last < CHECK_NANOS || !lastCheck.compareAndSet(last, now)) {
             return;
@@ -71,7 +86,8 @@ final class Backlog {
                 .sorted(Comparator.comparingLong(client -> client.lastRead() - now))
                 .toList();
         for (WatchOutbox<?> client : stalled) {
-            if (isFull()) {
+            boolean isSpared = client.isReady() && now - client.lastRead() < PATIENCE_IF_READY_NANOS;
+            if (isSpared ? bytes.get() / 2 > limit.getAsLong() : isFull()) {
                 client.overflow();
             }
         }

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 final class CatchUp extends Loop {
     private final Supplier<ReadView> newest;
     private final Consumer<Watcher> upToDate;
+    private final Backlog backlog;
     private final Scan scan;
     private final List<Watcher> nextRound = new ArrayList<>();
 
@@ -30,11 +31,13 @@ final class CatchUp extends Loop {
      */
     CatchUp(
             Supplier<ReadView> newest,
+            Backlog backlog,
             Consumer<Watcher> behind,
             ObjLongConsumer<Watcher> inParts,
             Consumer<Watcher> upToDate,
             Consumer<Throwable> onFailure) {
         super("watch-catch-up", onFailure);
+        this.backlog = backlog;
         this.upToDate = upToDate;
         this.scan = new Scan(newest, behind, inParts);
         this.newest = newest;
@@ -73,6 +76,7 @@ final class CatchUp extends Loop {
         if (scan.watchers().isEmpty()) {
             return false;
         }
+        backlog.pace();
         int before = scan.watchers().all().size();
         if (!scan.advance(true)) {
             for (Watcher watcher : scan.watchers().removeAll()) {

@@ -35,6 +35,7 @@ public final class WatchOutbox<M> {
     private boolean drained = true;
     private boolean closed;
     private volatile boolean overflowed;
+    private volatile boolean isReady;
 
     private record Entry<M>(Item<M> item, long bytes) {}
 
@@ -241,6 +242,15 @@ public final class WatchOutbox<M> {
     /** Since when the client has read nothing, if events are waiting. */
     synchronized long lastRead() {
         return lastRead;
+    }
+
+    /** Notes whether the client could take more. If so, its events wait for the node. */
+    public void setReady(boolean ready) {
+        isReady = ready;
+    }
+
+    boolean isReady() {
+        return isReady;
     }
 
     /** Whether it has ended because the memory for events was full. */

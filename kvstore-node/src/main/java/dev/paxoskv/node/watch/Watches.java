@@ -63,7 +63,8 @@ public final class Watches implements AutoCloseable {
         this.newest = newest;
         backlog = new Backlog(clients, backlogBytes);
         feed = new Feed(this::deliverable, this::fellBehind, this::sendInParts, this::failed);
-        catchUp = new CatchUp(this::deliverable, this::fellBehind, this::sendInParts, this::joinFeed, this::failed);
+        catchUp = new CatchUp(
+                this::deliverable, backlog, this::fellBehind, this::sendInParts, this::joinFeed, this::failed);
     }
 
     /** Passes on no further changes until the future completes, which it must do soon and normally. The streams stay open. */
