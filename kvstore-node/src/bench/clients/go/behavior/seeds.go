@@ -48,7 +48,7 @@ var companions = []shape{
 }
 
 // quickSeeds run before each merge. They share one server.
-const quickSeeds = "2,4,175,247,426,428,431,612"
+const quickSeeds = "2,4,172,175,247,426,428,431,612"
 
 var alternatives = regexp.MustCompile(`\w+(\|\w+)+`)
 

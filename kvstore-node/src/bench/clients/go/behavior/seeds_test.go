@@ -30,6 +30,7 @@ func TestQuickSeeds(t *testing.T) {
 	want := []string{
 		"stream:workers=14,keys=200,size=100k,link=near",
 		"port=http watch:clients=100,size=1M,link=suspended",
+		"port=http stream:workers=16,keys=200,size=100k,link=near",
 		"port=http proxy=on take:workers=200,keys=200,size=100k,link=vanished",
 		"port=http login:clients=200,link=near",
 		"list:clients=3,keys=250,size=100k,link=slow,mbit=1",

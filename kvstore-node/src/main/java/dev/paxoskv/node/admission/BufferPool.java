@@ -30,14 +30,17 @@ final class BufferPool {
      * not wait for its large ones.
      *
      * @param replaced what the message holds already
-     * @param kept the least that counts as used
      */
-    boolean admits(Object client, long bytes, long replaced, long kept) {
+    boolean admits(Object client, long bytes, long replaced) {
+        return admits(client, bytes, replaced, limit(), used - replaced);
+    }
+
+    /** The same for a part of the pool, which has a size and a use of its own. */
+    boolean admits(Object client, long bytes, long replaced, long size, long taken) {
         Account account = accounts.getOrDefault(client, EMPTY);
-        long most = limit();
         long others = Math.min(account.bytes - replaced, (account.messages - (long) Long.signum(replaced)) * bytes);
-        double headroom = Math.sqrt((double) Math.min(most, others + bytes) * most) / HEADROOM_DIVISOR;
-        return most - Math.max(used - replaced, kept) - bytes >= (long) headroom;
+        double headroom = Math.sqrt((double) Math.min(size, others + bytes) * size) / HEADROOM_DIVISOR;
+        return size - taken - bytes >= (long) headroom;
     }
 
     /** With this much free, every client may take these bytes. */

@@ -101,7 +101,7 @@ public final class CallMemory {
     /** Corrects a reservation to the size of an answer that cannot wait any more, because its write was executed. */
     public void correctAnswer(long bytes) {
         if (hasReserved) {
-            answer.occupy(bytes);
+            answer.correct(bytes);
         }
     }
 

@@ -128,6 +128,17 @@ public final class Ledger {
             update(() -> grant(main, owner.hasEnded() ? 0 : bytes));
         }
 
+        /** Replaces an estimate by the real size. One that was far too low is no room while the pool is overdrawn. */
+        void correct(long bytes) {
+            update(() -> {
+                if (owner.hasEnded() || (bytes > 2 * reserved && main.isOverdrawn())) {
+                    withdraw();
+                } else {
+                    grant(main, bytes);
+                }
+            });
+        }
+
         /** Ends the reservation or the wait. The bytes for which it was made can still come. */
         public void release() {
             update(() -> {
@@ -189,10 +200,14 @@ public final class Ledger {
         private boolean fits(BufferPool in, long bytes) {
             long replaced = in.equals(pool) ? booked : 0;
             Claim first = firstInLine();
-            long kept = first == null || equals(first) || in.equals(spare)
-                    ? 0
-                    : main.mostNeededFor(counted(main, first.wants)) + overtaking;
-            return in.admits(client, counted(in, bytes), replaced, kept);
+            long counted = counted(in, bytes);
+            if (first != null && !equals(first) && in.equals(main)) {
+                long beside = main.limit() - main.mostNeededFor(counted(main, first.wants));
+                if (!main.admits(client, counted, replaced, beside, overtaking)) {
+                    return false;
+                }
+            }
+            return in.admits(client, counted, replaced);
         }
 
         private void grant(BufferPool from, long bytes) {
@@ -331,11 +346,18 @@ public final class Ledger {
 
     /** Whether the main pool has this much for a client. */
     synchronized boolean admits(Object client, long bytes) {
-        return main.admits(client, counted(main, bytes), 0, 0);
+        return main.admits(client, counted(main, bytes), 0);
     }
 
     synchronized boolean isHeldBy(Object client) {
         return held.containsKey(client);
+    }
+
+    /** The sum of the claims that wait. */
+    synchronized long wanted() {
+        return wanted.entrySet().stream()
+                .mapToLong(size -> size.getKey() * size.getValue())
+                .sum();
     }
 
     /** Whether another client waits. */

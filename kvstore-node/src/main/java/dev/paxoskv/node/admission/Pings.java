@@ -17,7 +17,11 @@ final class Pings {
 
     private final ClientConnection connection;
     private final Http2ConnectionHandler http2;
+
+    /** The tasks for the next ping. An earlier one says nothing about the frames that were sent after it. */
     private final Map<Scope, Runnable> waiting = new ConcurrentHashMap<>();
+
+    private Map<Scope, Runnable> asked = Map.of();
     private boolean isOpen;
     private long sent;
     private long roundTrip;
@@ -40,6 +44,7 @@ final class Pings {
         ChannelHandlerContext context = isOpen ? null : connection.http2();
         if (context != null) {
             isOpen = true;
+            asked = Map.copyOf(waiting);
             sent = System.nanoTime();
             var _ = http2.encoder().writePing(context, false, DATA, context.newPromise());
             context.flush();
@@ -51,11 +56,15 @@ final class Pings {
             isOpen = false;
             answered = System.nanoTime();
             roundTrip = roundTrip == 0 ? answered - sent : Math.min(roundTrip, answered - sent);
-            waiting.forEach((wait, task) -> {
+            asked.forEach((wait, task) -> {
                 if (wait.end()) {
                     connection.later(task);
                 }
             });
+            asked = Map.of();
+            if (!waiting.isEmpty()) {
+                send();
+            }
         }
     }
 

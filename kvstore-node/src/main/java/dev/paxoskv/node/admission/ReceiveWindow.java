@@ -24,6 +24,7 @@ final class ReceiveWindow {
 
     private static final int STEP_BYTES = 32 << 10;
 
+    private long total;
     private long begun;
     private long ofPeriod;
     private long ofLastPeriod;
@@ -40,7 +41,8 @@ final class ReceiveWindow {
             begun = now;
         }
         ofPeriod += bytes;
-        return ofPeriod % STEP_BYTES < bytes;
+        total += bytes;
+        return total % STEP_BYTES < bytes;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.paxoskv.node.admission;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +62,7 @@ public final class UnreadAnswers {
             }
             return null;
         }
-        Answer answer = new Answer(call, clock.getAsLong());
+        Answer answer = new Answer(call, size, clock.getAsLong());
         add(answer);
         unread.onEnd(() -> remove(answer));
         return unread;
@@ -81,18 +82,20 @@ public final class UnreadAnswers {
     }
 
     /**
-     * Ends a stalled stream if anybody waits. A whole connection is closed only for the sake of others, or after the longer time.
+     * Ends as many stalled answers as the waiting ones need, the largest first. A whole connection is closed only for the sake of
+     * others, or after the longer time.
      * Runs without the lock, because the end of a call releases its answers, which have locks of their own.
      */
     void closeStalled() {
         long now = clock.getAsLong();
         Set<Object> ended = new HashSet<>();
+        long wanted = ledger.wanted();
         for (Answer answer : stalled(now)) {
             ClientConnection connection = answer.call.connection;
             Runnable abort = answer.call.abort;
-            boolean isNeeded = (abort != null || answer.isOverdue(now))
-                    ? ledger.waits().waiting() > 0
-                    : ledger.isWantedByOthers(connection);
+            boolean isNeeded =
+                    wanted > 0 && (abort != null || answer.isOverdue(now) || ledger.isWantedByOthers(connection));
+            wanted -= isNeeded ? answer.size : 0;
             if ((isNeeded || ledger.lacksSpare()) && ended.add(abort == null ? connection : answer.call)) {
                 connection.rejected(Limit.UNREAD_BYTES);
                 connection.refused(Limit.UNREAD_BYTES.cause());
@@ -108,7 +111,10 @@ public final class UnreadAnswers {
     private synchronized List<Answer> stalled(long now) {
         isWatching = false;
         watch();
-        return answers.stream().filter(answer -> answer.isStalled(now)).toList();
+        return answers.stream()
+                .filter(answer -> answer.isStalled(now))
+                .sorted(Comparator.comparingLong(answer -> -answer.size))
+                .toList();
     }
 
     long now() {
@@ -125,11 +131,13 @@ public final class UnreadAnswers {
 
     private static final class Answer {
         private final CallMemory call;
+        private final long size;
         private final long since;
         private long sent;
         private long lastProgress;
 
-        private Answer(CallMemory call, long now) {
+        private Answer(CallMemory call, long size, long now) {
+            this.size = size;
             this.call = call;
             since = now;
             lastProgress = now;

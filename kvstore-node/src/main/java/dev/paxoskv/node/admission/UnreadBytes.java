@@ -16,6 +16,9 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
     /** The approximate memory for the objects around the bytes of a message. */
     private static final int OBJECT_BYTES = 512;
 
+    /** Flow control passes less than this to a socket that is full. */
+    private static final int BYTES_OF_STREAMS = 256 << 10;
+
     private final MemoryLimits memory;
 
     private UnreadBytes(MemoryLimits memory) {
@@ -82,8 +85,14 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
         }
     }
 
-    /** Small answers are free until the client stops reading. Otherwise it could collect any number of them. */
+    /**
+     * Small answers are free until the client stops reading. Otherwise it could collect any number of them. With HTTP/2, the calls
+     * count their data, so only a pile of other frames counts here.
+     */
     private static boolean isFree(ByteBuf bytes, Channel connection) {
+        if (ClientConnection.of(connection).intake() != null) {
+            return connection.bytesBeforeWritable() < BYTES_OF_STREAMS;
+        }
         return connection.isWritable() && !UnreadAnswers.isLarge(bytes.readableBytes());
     }
 }

@@ -56,21 +56,27 @@ public final class RangePage {
 
     /** Reads some more keys. */
     public List<KeyValue> next() {
-        return next(Long.MAX_VALUE);
+        return next(Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
-    List<KeyValue> next(long mostKeys) {
+    /** Reads at least one key, and keeps none after those that have enough bytes. */
+    List<KeyValue> next(long mostKeys, long enoughBytes) {
         long keys = Math.min(left, mostKeys);
         Range some = range.keysOnly()
                 ? rest().withLimit(Math.min(keys, KEYS_AT_ONCE)).withKeysOnly()
                 : rest().withLimit(Math.min(keys, ENTRIES_AT_ONCE));
-        RangeReply reply = StoreException.unlessFailed(Meter.sent(request, view.page(some)), RangeReply.class);
-        if (!reply.kvs().isEmpty()) {
-            next = Keys.successor(reply.kvs().getLast().key());
+        RangeReply reply = StoreException.unlessFailed(view.page(some), RangeReply.class);
+        int kept = 0;
+        for (long bytes = 0; kept < reply.kvs().size() && bytes < enoughBytes; kept++) {
+            KeyValue entry = Meter.sent(request, reply.kvs().get(kept));
+            bytes += entry.key().length + entry.value().length;
         }
-        left -= reply.kvs().size();
-        more = reply.more();
-        return reply.kvs();
+        if (kept > 0) {
+            next = Keys.successor(reply.kvs().get(kept - 1).key());
+        }
+        left -= kept;
+        more = reply.more() || kept < reply.kvs().size();
+        return reply.kvs().subList(0, kept);
     }
 
     /** The key at which the next page starts; empty if the range has ended. */

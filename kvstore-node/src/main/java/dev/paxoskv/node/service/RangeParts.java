@@ -57,7 +57,8 @@ final class RangeParts {
         long bytes = 0;
         while (from.hasNext() && bytes < enough) {
             long keysThatFit = bytes == 0 ? 1 : Math.ceilDiv((enough - bytes) * entries.size(), bytes);
-            for (KeyValue entry : maySort() ? from.next() : from.next(keysThatFit)) {
+            for (KeyValue entry :
+                    maySort() ? from.next() : from.next(Math.min(keysThatFit, entries.size() + 1L), enough - bytes)) {
                 bytes += entry.key().length + entry.value().length;
                 entries.add(entry);
             }

@@ -12,10 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Estimates the answer of a write before its execution, from the index alone. */
 final class ReturnedValues {
-    /** A longer range counts as a large answer. */
+    /** The rest of a longer range is taken to be like these keys. */
     private static final int MOST_KEYS = 64;
 
     private static final long LARGE = 1 << 20;
+
+    /** The limit for the answer of a write. */
+    private static final long LARGEST = 12 << 20;
 
     private ReturnedValues() {}
 
@@ -53,7 +56,9 @@ final class ReturnedValues {
             long bytes = 0;
             for (int count = 0; keys.next(); count++) {
                 if (count == MOST_KEYS) {
-                    return Math.max(bytes, LARGE);
+                    long all = state.examinedKeys(Operation.Range.of(key, rangeEnd))
+                            .orElse(count);
+                    return Math.clamp(bytes / count * all, LARGE, LARGEST);
                 }
                 bytes += Cost.KEY + keys.key().length + keys.info().valueBytes();
             }

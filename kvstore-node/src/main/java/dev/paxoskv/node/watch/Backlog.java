@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 final class Backlog {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PATIENCE_IF_READY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int PACED_BYTES = 256 << 10;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int ENTRY_BYTES = 150;
@@ -63,8 +64,11 @@ final class Backlog {
         return bytes.get() > limit.getAsLong();
     }
 
-    /** Gives the clients a moment to take their events, if it is full. */
-    void pace() {
+    /** Gives the clients a moment to take their events, if it is full and has grown much since it had this size. */
+    void pace(long before) {
+        if (bytes.get() - before < PACED_BYTES) {
+            return;
+        }
         long begun = System.nanoTime();
         while (isFull() && System.nanoTime() - begun < CHECK_NANOS) {
             LockSupport.parkNanos(POLL_NANOS);

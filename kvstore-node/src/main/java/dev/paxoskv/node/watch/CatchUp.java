@@ -76,7 +76,7 @@ final class CatchUp extends Loop {
         if (scan.watchers().isEmpty()) {
             return false;
         }
-        backlog.pace();
+        long waiting = backlog.bytes();
         int before = scan.watchers().all().size();
         if (!scan.advance(true)) {
             for (Watcher watcher : scan.watchers().removeAll()) {
@@ -86,6 +86,7 @@ final class CatchUp extends Loop {
         } else if (scan.watchers().all().size() < before) {
             scan.skipUnwanted();
         }
+        backlog.pace(waiting);
         return true;
     }
 

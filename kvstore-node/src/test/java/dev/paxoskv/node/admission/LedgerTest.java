@@ -104,6 +104,25 @@ class LedgerTest {
     }
 
     @Test
+    void aListPassesALargerOneThatItDoesNotDelay() {
+        hoard(2, 1, 32 * MB);
+        assertThat(holders).contains(new Call("small", 10 * MB)).doesNotContain(new Call("next", 10 * MB));
+    }
+
+    @Test
+    void estimatesThatAreFarTooLowCannotOverrunTheLimit() {
+        hoard(1, 48, MB);
+        long sent = holders.stream()
+                .filter(call -> {
+                    call.claim.correct(6 * MB);
+                    return call.claim.charge(call.scope).set(6 * MB);
+                })
+                .count();
+        assertThat(sent).isGreaterThanOrEqualTo(10);
+        assertThat(ledger.used()).isLessThan(ledger.capacity() + 6 * MB);
+    }
+
+    @Test
     void aLargeClaimDoesNotStarveAmongSmallOnes() {
         hoard(100, 1, MB);
         Call list = new Call("lister", 30 * MB);

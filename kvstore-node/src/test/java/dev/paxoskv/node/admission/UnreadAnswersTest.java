@@ -40,6 +40,20 @@ class UnreadAnswersTest {
     }
 
     @Test
+    void onlyAsManyStreamsEndAsTheWaitingOnesNeed() {
+        AtomicLong aborted = new AtomicLong();
+        for (int i = 0; i < 3; i++) {
+            CallMemory stream = call(reader);
+            stream.abortWith(aborted::incrementAndGet);
+            assertThat(stream.countUnread(reader.scope(), MB)).isNotNull();
+        }
+        assertThat(call(reader).reserveAnswer(MB, () -> {})).isFalse();
+        pass(11);
+        channel.runPendingTasks();
+        assertThat(aborted).hasValue(1);
+    }
+
+    @Test
     void aClientThatOnlyWaitsForItselfKeepsItsConnection() {
         assertThat(call(reader).countUnread(reader.scope(), 2 * MB)).isNotNull();
         assertThat(call(reader).reserveAnswer(2 * MB, () -> {})).isFalse();

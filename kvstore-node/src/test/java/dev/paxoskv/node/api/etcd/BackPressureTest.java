@@ -28,7 +28,9 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -53,6 +55,7 @@ class BackPressureTest {
     private final MemoryLimits memory =
             new MemoryLimits(() -> MEMORY, PATIENCE, new UnreadAnswers(() -> MEMORY, clock::get));
     private final Ledger answers = memory.answers().ledger();
+    private final Scope others = new Scope();
     private LocalEtcd etcd;
     private EtcdConnection client;
 
@@ -65,6 +68,7 @@ class BackPressureTest {
     @AfterEach
     void stop() {
         client.close();
+        others.end();
         Await.until(
                 "all memory is free",
                 PATIENCE,
@@ -105,10 +109,20 @@ class BackPressureTest {
     }
 
     @Test
+    void largeValuesAfterSmallOnesComeOneInAPart() {
+        IntStream.range(10, 40).forEach(i -> put("k" + i, i < 35 ? 1 : 500_000));
+        List<Integer> keys = new ArrayList<>();
+        KVGrpc.newBlockingStub(client.channel())
+                .rangeStream(ALL)
+                .forEachRemaining(part -> keys.add(part.getRangeResponse().getKvsCount()));
+        assertThat(keys).containsExactly(26, 1, 1, 1, 1);
+    }
+
+    @Test
     void aPartThatHasWaitedLacksNoKeyAndShowsInTheMetrics() {
         new FairnessMetrics(etcd.meters).follow(etcd.turns);
         IntStream.range(0, 100).forEach(i -> put("k" + i, 20_000));
-        Scope others = new Scope();
+
         Ledgers.occupy(answers, others);
         var parts = KVGrpc.newBlockingStub(client.channel()).rangeStream(ALL);
         Await.until("the part waits", PATIENCE, () -> gauge("paxoskv.fairness.waiting") == 1);
@@ -143,11 +157,11 @@ class BackPressureTest {
 
     @Test
     void aWatcherGetsScarceMemoryOnlyWhenItRuns() throws IOException {
-        Scope others = new Scope();
+
         answers.claim("other", others).occupy(MEMORY / 3);
         try (RawHttp2 suspended = new RawHttp2(etcd.port, 0)) {
             WatchRequest.Builder watch = WatchRequest.newBuilder();
-            watch.getCreateRequestBuilder().setKey(ALL.getKey());
+            watch.getCreateRequestBuilder().setKey(ALL.getKey()).setStartRevision(2);
             suspended.sendMessage(
                     suspended.begin("etcdserverpb.Watch/Watch"), watch.build().toByteArray());
             suspended.awaitAnswer();
@@ -157,13 +171,12 @@ class BackPressureTest {
             suspended.answerPing(ping);
             Await.until("the event is sent", PATIENCE, () -> answers.used() > MEMORY / 3 + 500_000);
         }
-        others.end();
     }
 
     @Test
     void aClientThatWasSuspendedDuringItsWaitLeavesItsRoomToOthers() throws IOException {
         put("k", 500_000);
-        Scope others = new Scope();
+
         Ledgers.occupy(answers, others);
         try (RawHttp2 suspended = new RawHttp2(etcd.port, 0)) {
             int get = suspended.begin("etcdserverpb.KV/Range");
@@ -180,7 +193,7 @@ class BackPressureTest {
 
     @Test
     void aDistantClientMaySendWholeRequestsUntilOneHasToWait() throws IOException {
-        Scope others = new Scope();
+
         try (RawHttp2 distant = new RawHttp2(etcd.port, 65_535)) {
             distant.sendPart(distant.begin("etcdserverpb.KV/Put"), 100_000, 64_000);
             byte[] ping = distant.awaitPing();
@@ -198,7 +211,6 @@ class BackPressureTest {
             distant.awaitFirstWindow(1 << 10);
             assertThat(memory.requests().waits().waiting()).isOne();
         }
-        others.end();
     }
 
     @Test
