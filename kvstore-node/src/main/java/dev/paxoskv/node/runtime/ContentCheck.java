@@ -77,14 +77,24 @@ final class ContentCheck implements AutoCloseable {
         long reached = newest.get().map(ReadView::revision).orElse(0L);
         Hash expected = toRecheck;
         if (expected != null && reached >= expected.revision()) {
-            toRecheck = null;
-            scan(expected.revision(), () -> true);
+            recheck(expected.revision());
         }
         if (reached > 0) {
             standing.report(
                     now -> now.rounds().tick(reached, pause(now.content().trust())));
         }
         openRound().ifPresent(round -> takePart(round, reached));
+    }
+
+    private void recheck(long revision) {
+        if (newest.get().filter(view -> view.compactRevision() > revision).isPresent()) {
+            LOG.errorf(
+                    "cannot check the data of revision %d again, because it was compacted; replace this member",
+                    revision);
+            toRecheck = null;
+        } else if (scan(revision, () -> true)) {
+            toRecheck = null;
+        }
     }
 
     private long pause(Trust trust) {
@@ -101,22 +111,25 @@ final class ContentCheck implements AutoCloseable {
         }
         waitedSeconds = 0;
         try {
-            scan(round.revision(), () -> openRound().equals(Optional.of(round)));
+            var _ = scan(round.revision(), () -> openRound().equals(Optional.of(round)));
         } finally {
             standing.report(now -> now.rounds().finished(round));
         }
     }
 
-    private void scan(long revision, BooleanSupplier isWanted) {
+    /** Returns whether it has reported a hash. */
+    private boolean scan(long revision, BooleanSupplier isWanted) {
         ContentScan scan = new ContentScan(revision);
         try {
             if (newest.get().filter(scan::canRead).isPresent() && completes(scan, isWanted)) {
                 standing.report(now -> now.content().hashed(new Hash(revision, scan.value())));
                 onHashed.run();
+                return true;
             }
         } catch (ReadView.ExpiredException | DamagedStateException unreadable) {
             LOG.infof("skipped a comparison of the stored data: %s", unreadable.getMessage());
         }
+        return false;
     }
 
     private boolean completes(ContentScan scan, BooleanSupplier isWanted) {

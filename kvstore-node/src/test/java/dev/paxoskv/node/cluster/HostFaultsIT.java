@@ -55,6 +55,7 @@ class HostFaultsIT {
                     () -> http.text("/q/metrics").orElse("").matches("(?s).*\"files_missing\",?} 1.*"));
 
             assertThat(http.isReady()).isFalse();
+            assertThat(http.text("/health?serializable=true")).isPresent();
             assertThat(http.text("/livez")).contains("ok\n");
             assertRescueNeedsAnAdministratorAndTheOption();
             node.terminate();

@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.probes;
 
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
@@ -45,6 +46,9 @@ public record EtcdProbe(boolean good, boolean json, String body) {
     public static Optional<EtcdProbe> of(String path, boolean local, Collection<String> excluded, NodeStatus status) {
         boolean serving = status.serves();
         boolean standsBy = serving && status.verdict().standsBy() && !excluded.contains(FOLLOWING);
+        // Older manifests of kubeadm ask /health?serializable=true for liveness, and a restart would free the deleted
+        // files.
+        boolean mustStay = status.verdict().isOutFor(Exclusion.Cause.FILES_MISSING);
         return switch (path) {
             case "/version" -> Optional.of(json(true, new Versions(API_VERSION, API_VERSION, API_VERSION)));
             case "/health" ->
@@ -52,7 +56,7 @@ public record EtcdProbe(boolean good, boolean json, String body) {
                         standsBy && !local
                                 ? health(false, STANDS_BY)
                                 : health(
-                                        local ? serving : status.isReady(),
+                                        local ? (serving || mustStay) : status.isReady(),
                                         local || excluded.contains(NO_SPACE),
                                         status));
             case "/livez", "/livez/serializable_read" -> Optional.of(text(isLive(status), status));

@@ -106,9 +106,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 FirstMember founder = founding.successor(loss.survivor());
                 Recovery recovery = loss.createCluster(lost, founder, founding.cluster(), founding.bump(console));
                 founding.checkReplaced(console, directory, recovery.founded());
-                tell(
-                        recovery,
-                        lost.equals(founder.replaces()) && loss.survivor().hasMemberAt(founder.peerAddress()));
+                tell(recovery, founder.replaces() != null && loss.survivor().hasMemberAt(founder.peerAddress()));
                 return ExitCode.OK;
             }
         } catch (StorageException rejected) {
@@ -184,7 +182,7 @@ public final class RecoverCommand implements Callable<Integer> {
         recovery.kept().ifPresent(kept -> json.put("kept", kept.toString()));
         String text = describe(recovery.survivor()) + "\n" + FoundedReport.text(recovery.founded())
                 + (stopsOldMembers
-                        ? "\nThe old members stop serving when they reach this node. Keep them off"
+                        ? "\nThe members of the replaced cluster stop serving when they reach this node. Keep them off"
                         : "\nThis node does not stop a majority of the old members. Unless it is a copy, keep them off")
                 + ", and take their addresses from all clients: together they could still serve the old data."
                 + recovery.kept()

@@ -116,8 +116,9 @@ public final class ContentComparison {
         List<MemberId> agreeing = votersOf(mine);
         List<MemberId> against = new ArrayList<>(votes.keySet());
         against.removeAll(agreeing);
+        // the only voter of a cluster is a majority, but no witness for itself
         Hash winner = votes.values().stream()
-                .filter(hash -> isMajority.test(votersOf(hash)))
+                .filter(hash -> votersOf(hash).size() > 1 && isMajority.test(votersOf(hash)))
                 .findAny()
                 .orElse(null);
         if (winner == null) {

@@ -57,6 +57,17 @@ class ContentComparisonTest {
     }
 
     @Test
+    void theOnlyVoterDoesNotOutvoteItsLearner() {
+        ContentComparison learner =
+                new ContentComparison(b.id, ContentComparison.State.EMPTY, side -> side.contains(a.id));
+        learner.hashed(RIGHT);
+        learner.heard(a.id, WRONG);
+        assertThat(learner.trust()).isEqualTo(Verdict.Trust.UNCONFIRMED);
+        learner.heard(c.id, WRONG);
+        assertThat(learner.trust()).isEqualTo(Verdict.Trust.OUTVOTED);
+    }
+
+    @Test
     void aDisputeEndsWithALaterAgreement() {
         dispute();
         publish(a, new Hash(8, 5));
