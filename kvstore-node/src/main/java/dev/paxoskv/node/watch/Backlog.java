@@ -70,9 +70,13 @@ final class Backlog {
             return;
         }
         long begun = System.nanoTime();
-        while (isFull() && System.nanoTime() - begun < CHECK_NANOS) {
+        while (isFull() && System.nanoTime() - begun < (isOverfull() ? PATIENCE_NANOS : CHECK_NANOS)) {
             LockSupport.parkNanos(POLL_NANOS);
         }
+    }
+
+    private boolean isOverfull() {
+        return bytes.get() * 4 / 5 > limit.getAsLong();
     }
 
     /** Makes room if necessary. Not to be called with the lock of an outbox. */

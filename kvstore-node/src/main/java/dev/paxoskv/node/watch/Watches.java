@@ -156,6 +156,8 @@ public final class Watches implements AutoCloseable {
         Watcher watcher = new Watcher(request, reader, outbox, id, watchers);
         if (tooMany) {
             watcher.end(TOO_MANY);
+        } else if (backlog.isFull() && request.revision() <= feed.passedOn()) {
+            fellBehind(watcher); // the feed would read its first batch at once, and cannot wait
         } else {
             feed.join(watcher);
         }
