@@ -61,7 +61,7 @@ public final class ArrivingBody {
         received += length;
         if (state == State.ACCEPTED && received <= limit && connection.countArrived(charge, received)) {
             if (received > bytes.length) {
-                bytes = Arrays.copyOf(bytes, Math.clamp(2L * bytes.length, size + length, limit));
+                bytes = Arrays.copyOf(bytes, Math.clamp(Math.min(2L * bytes.length, announced), size + length, limit));
             }
             part.accept(bytes, size);
             size += length;

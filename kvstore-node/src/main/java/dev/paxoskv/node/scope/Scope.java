@@ -23,7 +23,9 @@ public final class Scope {
     private final Object lock;
 
     private final @Nullable Scope parent;
-    private final Runnable release;
+
+    /** Forgotten at the end, so that a reference to an ended scope keeps no request in memory. */
+    private Runnable release;
 
     // The children are linked to each other, so that a call needs no collection.
     private @Nullable Scope newestChild;
@@ -152,8 +154,10 @@ public final class Scope {
                 child = newestChild;
             }
         }
+        Runnable action = release;
+        release = () -> {};
         try {
-            release.run();
+            action.run();
         } catch (RuntimeException defect) {
             LOG.error("Internal error at the end of a call or a connection", defect);
         }

@@ -2,7 +2,9 @@ package dev.paxoskv.node.scope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cluster.Await;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,5 +104,23 @@ class ScopeTest {
         }
         assertThat(releases).hasValue(200 * 500);
         assertThat(budget.used()).isZero();
+    }
+
+    @Test
+    void anEndedScopeKeepsNothingInMemory() {
+        List<Scope> kept = new ArrayList<>();
+        WeakReference<?> request = requestOf(kept);
+        kept.getFirst().end();
+        Await.until("the request is collected", Duration.ofMinutes(1), () -> {
+            System.gc();
+            return request.refersTo(null);
+        });
+        assertThat(kept.getFirst().hasEnded()).isTrue();
+    }
+
+    private static WeakReference<?> requestOf(List<Scope> scopes) {
+        List<String> request = new ArrayList<>();
+        scopes.add(new Scope().onEnd(request::clear));
+        return new WeakReference<>(request);
     }
 }
