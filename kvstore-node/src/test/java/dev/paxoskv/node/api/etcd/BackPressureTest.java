@@ -209,7 +209,8 @@ class BackPressureTest {
             Ledgers.occupy(memory.requests(), others);
             distant.sendPart(distant.begin("etcdserverpb.KV/Put"), 100_000, 1000);
             distant.awaitFirstWindow(1 << 10);
-            assertThat(memory.requests().waits().waiting()).isOne();
+            // the second request reserves just after the announcement, so it may wait too
+            assertThat(memory.requests().waits().waiting()).isBetween(1, 2);
         }
     }
 
