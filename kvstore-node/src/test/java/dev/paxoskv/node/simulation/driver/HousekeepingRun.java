@@ -142,6 +142,13 @@ public final class HousekeepingRun implements BiFunction<Long, Boolean, Outcome>
             if (dice.chance(0.5)) {
                 lagging.losePower();
             } else {
+                // a stop waits for open requests, and those from before the load end only with their timeout
+                timeline.require(
+                        2 * SECOND,
+                        () -> replica(lagging).status().pendingReads()
+                                        + replica(lagging).status().pendingWrites()
+                                == 0,
+                        "the requests from before the load end");
                 stop(lagging);
             }
         }
