@@ -48,7 +48,11 @@ class HostFaultsIT {
                     .as("fails when the pipe is full")
                     .isFalse();
 
-            assertThat(Commands.succeeds("rm", "-r", data.toString())).isTrue();
+            // the node can rename or create a file in the middle of an attempt
+            Await.until(
+                    "the directory is deleted",
+                    TestCluster.PATIENCE,
+                    () -> Commands.succeeds("rm", "-rf", data.toString()));
             Await.until(
                     "the node is out",
                     TestCluster.PATIENCE,
