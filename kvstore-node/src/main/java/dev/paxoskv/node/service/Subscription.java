@@ -75,7 +75,7 @@ public final class Subscription<M> implements AutoCloseable {
         /** A message that was given to {@link Subscription#add}. */
         default void message(M message) {}
 
-        /** The changes of whole revisions, and a revision that the store had reached then. */
+        /** The changes of whole revisions, and a revision up to which the watcher then has all events. */
         void events(Watcher watcher, List<KeyChange> changes, long revision);
 
         /** A part of a large revision. The last one may be empty. */
@@ -348,9 +348,6 @@ public final class Subscription<M> implements AutoCloseable {
 
     private void stop() {
         if (!closed) {
-            if (outbox.hasOverflowed()) {
-                turns.rejections().count(Limit.UNREAD_BYTES);
-            }
             close();
             client.stopped();
         }

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 /**
  * Limits the memory of the events that wait in all outboxes. A change that waits in several of them counts once. Any thread.
  *
- * <p>At the limit, the streams of clients that have not read for a second end, the slowest first. Other clients get one
+ * <p>At the limit, the outboxes of clients that have not read for a second are evicted, the slowest first. Other clients get one
  * batch of events at a time, and the catch-up slows down for them. A stream that only waits for the node has ten seconds, unless
  * the events reach twice the limit.
  */
@@ -96,7 +96,7 @@ final class Backlog {
         for (WatchOutbox<?> client : stalled) {
             boolean isSpared = client.isReady() && now - client.lastRead() < PATIENCE_IF_READY_NANOS;
             if (isSpared ? bytes.get() / 2 > limit.getAsLong() : isFull()) {
-                client.overflow();
+                client.evict();
             }
         }
     }

@@ -153,7 +153,7 @@ final class Distribution {
     /**
      * Passes on the changes.
      *
-     * @param reached the revision that the store has reached; 0 to report to each watcher the revision of its last event
+     * @param reached the last revision that was read; 0 to report to each watcher the revision of its last event
      * @param behind receives the watchers that could not get their events, after they were removed from the index
      * @param inParts receives the watchers that must get a revision in parts, after they were removed from the index
      */
@@ -179,9 +179,11 @@ final class Distribution {
     }
 
     /** An outbox decides once for all its watchers. They share the changes, and each one left out would read them again. */
-    private static boolean offer(
+    private boolean offer(
             Watcher watcher, List<KeyChange> changes, long reached, Map<WatchOutbox<?>, Boolean> admitting) {
-        long revision = reached == 0 ? changes.getLast().version().modRevision() : reached;
+        long revision = reached == 0 || large.containsKey(watcher)
+                ? changes.getLast().version().modRevision()
+                : reached;
         WatchOutbox<?> outbox = watcher.outbox();
         return outbox.offer(watcher, changes, revision, admitting.computeIfAbsent(outbox, WatchOutbox::admits));
     }

@@ -75,6 +75,16 @@ final class Feed extends Loop {
         });
     }
 
+    /** Treats a watcher as lagging if its outbox has dropped events. One that is elsewhere is noticed when it joins. Thread-safe. */
+    void recall(Watcher watcher) {
+        submit(() -> {
+            if (watcher.inFeed && watcher.hasGap()) {
+                scan.watchers().remove(watcher);
+                leave(watcher);
+            }
+        });
+    }
+
     /** Responds when all currently published changes are passed on. Thread-safe. */
     void report(ProgressRequest request) {
         submit(() -> progress.add(request));
@@ -140,6 +150,10 @@ final class Feed extends Loop {
     }
 
     private void add(Watcher watcher) {
+        if (watcher.hasGap()) {
+            behind.accept(watcher);
+            return;
+        }
         watcher.inFeed = true;
         scan.watchers().add(watcher);
     }

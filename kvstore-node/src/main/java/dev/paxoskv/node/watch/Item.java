@@ -13,7 +13,7 @@ public sealed interface Item<M> {
      * Changes for a watcher: all changes that it wants of one or more whole revisions.
      *
      * @param changes in the order in which they were made; at least one
-     * @param revision a revision that the store had reached then
+     * @param revision with these changes, the watcher has all events up to this revision; some clients resume after it
      */
     record Events<M>(Watcher watcher, List<KeyChange> changes, long revision) implements Item<M> {}
 

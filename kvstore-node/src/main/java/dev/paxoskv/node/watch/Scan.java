@@ -89,7 +89,7 @@ final class Scan {
     /**
      * Reads some changes and passes them on.
      *
-     * @param tellsReached whether to report to the watchers the revision of the store, instead of the revision of their last
+     * @param tellsReached whether to report to the watchers the last revision that was read, instead of the revision of their last
      *     event
      * @return whether there are more
      */
@@ -104,7 +104,7 @@ final class Scan {
         if (next <= view.revision()) {
             try (ReadView.Hold _ = view.hold()) {
                 long read = distribution.read(view.withRevisionsOf(last), next);
-                distribution.deliver(tellsReached ? view.revision() : 0, behind, inParts);
+                distribution.deliver(tellsReached ? read : 0, behind, inParts);
                 next = read + 1;
             }
         }

@@ -2,7 +2,9 @@ package dev.paxoskv.node.watch;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ public final class WatchOutbox<M> {
 
     private final Runnable wake;
     private final Consumer<Watcher> resume;
+    private final Consumer<Watcher> recall;
     private final Counts counts;
     private final Backlog backlog;
     private final ArrayDeque<Entry<M>> entries = new ArrayDeque<>();
@@ -34,7 +37,10 @@ public final class WatchOutbox<M> {
     private long lastRead = System.nanoTime();
     private boolean drained = true;
     private boolean closed;
-    private volatile boolean overflowed;
+
+    /** Whether the client has taken nothing since its events were dropped. */
+    private boolean evicted;
+
     private volatile boolean isReady;
 
     private record Entry<M>(Item<M> item, long bytes) {}
@@ -44,13 +50,15 @@ public final class WatchOutbox<M> {
      *
      * @param wake called when there is something to take again, on any thread; must not block
      * @param resume receives lagging watchers as soon as there is space
+     * @param recall receives the watchers whose events were dropped, to take them out of the feed
      * @param backlog counts the events of all clients
      */
-    WatchOutbox(Runnable wake, Consumer<Watcher> resume, Counts counts, Backlog backlog) {
+    WatchOutbox(Runnable wake, Consumer<Watcher> resume, Consumer<Watcher> recall, Counts counts, Backlog backlog) {
         this.backlog = backlog;
         this.counts = counts;
         this.wake = wake;
         this.resume = resume;
+        this.recall = recall;
     }
 
     /** Adds a message of the client's interface. It overtakes everything but such messages. */
@@ -59,7 +67,17 @@ public final class WatchOutbox<M> {
     }
 
     void large(LargeRevision revision) {
-        put(new Item.Large<>(revision));
+        boolean hasGap;
+        boolean first;
+        synchronized (this) {
+            hasGap = revision.watcher().hasGap();
+            first = !hasGap && append(new Item.Large<>(revision), 0);
+        }
+        if (hasGap) {
+            fellBehind(revision.watcher());
+        } else if (first) {
+            wake.run();
+        }
     }
 
     void canceled(Watcher watcher, long compactRevision, String reason) {
@@ -68,7 +86,17 @@ public final class WatchOutbox<M> {
     }
 
     void report(ProgressRequest request, long revision) {
-        put(new Item.Progress<>(request, revision));
+        boolean first;
+        synchronized (this) {
+            first = append(progress(request, revision), 0);
+        }
+        if (first) {
+            wake.run();
+        }
+    }
+
+    private Item<M> progress(ProgressRequest request, long revision) {
+        return new Item.Progress<>(request, request.watchers().stream().anyMatch(Watcher::hasGap) ? 0 : revision);
     }
 
     void end() {
@@ -106,7 +134,7 @@ public final class WatchOutbox<M> {
             boolean usesReserve = !admitted && watcher.resumed && size <= reserve && !backlog.isFull();
             reserve -= usesReserve ? size : 0;
             watcher.resumed = false;
-            accepted = closed || admitted || usesReserve;
+            accepted = closed || (!evicted && !watcher.hasGap() && (admitted || usesReserve));
             if (accepted && !closed && !watcher.isClosed()) {
                 watcher.delivered(
                         changes.getFirst().version().modRevision(),
@@ -167,6 +195,7 @@ public final class WatchOutbox<M> {
         Entry<M> next;
         List<Watcher> resumed = List.of();
         synchronized (this) {
+            evicted = false;
             next = due().poll();
             if (next == null) {
                 assert bytes == 0 : "an empty outbox counts " + bytes + " bytes";
@@ -196,7 +225,7 @@ public final class WatchOutbox<M> {
     }
 
     private boolean hasRoom() {
-        return bytes == 0 || (bytes <= MOST_BYTES / 2 && !backlog.isFull());
+        return !evicted && (bytes == 0 || (bytes <= MOST_BYTES / 2 && !backlog.isFull()));
     }
 
     /** A watcher is lagging: it continues as soon as there is space. */
@@ -205,6 +234,7 @@ public final class WatchOutbox<M> {
             if (closed) {
                 return;
             }
+            watcher.rewind();
             watcher.resumed = true;
             if (!hasRoom()) {
                 behind.add(watcher);
@@ -227,7 +257,7 @@ public final class WatchOutbox<M> {
 
     /** The items that wait, in order; only an end if it has dropped some. */
     synchronized List<Item<M>> waiting() {
-        return closed
+        return closed || evicted
                 ? List.of(new Item.End<>())
                 : Stream.concat(messages.stream(), entries.stream())
                         .map(Entry::item)
@@ -253,25 +283,40 @@ public final class WatchOutbox<M> {
         return isReady;
     }
 
-    /** Whether it has ended because the memory for events was full. */
-    public boolean hasOverflowed() {
-        return overflowed;
-    }
-
-    /** Removes everything: the client must start again. */
-    void overflow() {
-        boolean first;
+    /**
+     * Drops the events, and accepts none until the client reads again. Their watchers then get them from the store. Until the
+     * thread that has such a watcher hands it to {@link #fellBehind}, all that it offers for it is refused.
+     */
+    void evict() {
+        Set<Watcher> rewound = new LinkedHashSet<>();
         synchronized (this) {
-            if (closed) {
+            if (bytes == 0) {
                 return;
             }
-            overflowed = true;
-            close();
-            entries.add(new Entry<>(new Item.End<>(), 0));
-            first = wakes();
+            evicted = true;
+            bytes = 0;
+            for (int left = entries.size(); left > 0; left--) {
+                Entry<M> entry = entries.remove();
+                switch (entry.item) {
+                    case Item.Events<M> events -> {
+                        forget(entry);
+                        if (rewound.add(events.watcher())) {
+                            events.watcher()
+                                    .dropped(events.changes()
+                                            .getFirst()
+                                            .version()
+                                            .modRevision());
+                        }
+                    }
+                    case Item.Large<M>(LargeRevision large)
+                    when large.watcher().hasGap() -> behind.add(large.watcher());
+                    case Item.Progress<M>(ProgressRequest request, long revision) ->
+                        entries.add(new Entry<>(progress(request, revision), 0));
+                    case Item<M> _ -> entries.add(entry);
+                }
+            }
+            behind.forEach(Watcher::rewind);
         }
-        if (first) {
-            wake.run();
-        }
+        rewound.forEach(recall);
     }
 }

@@ -41,6 +41,9 @@ public final class Watcher {
     /** Whether it has offered no events since it fell behind. Guarded by its outbox. */
     boolean resumed;
 
+    /** The first revision that its outbox has dropped; 0 if there is none, or it was rewound. Written with the outbox's lock. */
+    private volatile long firstDropped;
+
     private volatile boolean canceled;
 
     private List<KeyChange> collected = new ArrayList<>();
@@ -152,6 +155,25 @@ public final class Watcher {
         complete = last;
     }
 
+    /** Its outbox has dropped its events from this revision on. */
+    void dropped(long first) {
+        firstDropped = first;
+    }
+
+    /** Whether it must be rewound before its client gets further events or progress. */
+    boolean hasGap() {
+        return firstDropped != 0;
+    }
+
+    /** Goes back to the first dropped event, if there is one. No scan may have the watcher. */
+    void rewind() {
+        if (hasGap()) {
+            next = firstDropped;
+            complete = next - 1;
+            firstDropped = 0;
+        }
+    }
+
     /** Its client is told that no event up to this revision follows. */
     void progressed(long reached) {
         complete = Math.max(complete, reached);
@@ -168,7 +190,7 @@ public final class Watcher {
 
     /** Whether its outbox got all its events up to a revision that the feed has passed on, and nothing as new as that. */
     boolean isQuietAt(long reached) {
-        return inFeed && !isClosed() && complete < reached;
+        return !hasGap() && inFeed && !isClosed() && complete < reached;
     }
 
     /** Adds a change of the current revisions. Returns whether it is the first one. */

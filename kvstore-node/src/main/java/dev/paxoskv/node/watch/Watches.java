@@ -125,7 +125,7 @@ public final class Watches implements AutoCloseable {
      * @param wake called when there is something to take, on any thread; must not block
      */
     public <M> WatchOutbox<M> open(Runnable wake) {
-        WatchOutbox<M> outbox = new WatchOutbox<>(wake, catchUp::add, counts, backlog);
+        WatchOutbox<M> outbox = new WatchOutbox<>(wake, catchUp::add, feed::recall, counts, backlog);
         clients.add(outbox);
         if (closed || clients.size() > MOST_CLIENTS) {
             outbox.end();

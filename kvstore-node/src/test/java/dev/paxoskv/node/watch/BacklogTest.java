@@ -14,18 +14,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BacklogTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
-            # ready, seconds, limit, ends
+            # ready, seconds, limit, evicts
             false, 60, 200000, false
             false,  2,  60000, true
             true,   2,  60000, false
             true,  11,  60000, true
             true,   2,  40000, true
             """)
-    void aStreamThatWaitsForTheNodeHasMoreTime(boolean isReady, int seconds, long limit, boolean ends) {
+    void aStreamThatWaitsForTheNodeHasMoreTime(boolean isReady, int seconds, long limit, boolean evicts) {
         AtomicLong most = new AtomicLong(Long.MAX_VALUE);
         List<WatchOutbox<?>> clients = new ArrayList<>();
         Backlog backlog = new Backlog(clients, most::get);
-        WatchOutbox<Void> outbox = new WatchOutbox<>(() -> {}, _ -> {}, new Counts(), backlog);
+        WatchOutbox<Void> outbox = new WatchOutbox<>(() -> {}, _ -> {}, _ -> {}, new Counts(), backlog);
         clients.add(outbox);
         byte[] key = {'a'};
         Watcher watcher = new Watcher(WatchRequest.ofKey(key, 2), Principal.NODE, outbox, 0, new OpenWatchers());
@@ -36,6 +36,6 @@ class BacklogTest {
         outbox.setReady(isReady);
         most.set(limit);
         backlog.limit(outbox.lastRead() + TimeUnit.SECONDS.toNanos(seconds));
-        assertThat(outbox.hasOverflowed()).isEqualTo(ends);
+        assertThat(watcher.hasGap()).isEqualTo(evicts);
     }
 }

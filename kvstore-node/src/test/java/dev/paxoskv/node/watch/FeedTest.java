@@ -82,7 +82,7 @@ class FeedTest {
         assertThat(watches.resumePoints(all, outbox, taken)).isEqualTo(Map.of(quiet, 6L, woken, 3L));
         woken.sent(taken.changes());
         assertThat(watches.resumePoints(all, outbox, null)).isEqualTo(Map.of(quiet, 6L));
-        outbox.overflow();
+        outbox.evict();
         assertThat(watches.resumePoints(all, outbox, null)).isEmpty();
     }
 

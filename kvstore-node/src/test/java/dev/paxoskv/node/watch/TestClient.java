@@ -29,6 +29,10 @@ final class TestClient {
         return request;
     }
 
+    void evict() {
+        outbox.evict();
+    }
+
     boolean hasUnreadEvents() {
         return outbox.hasEvents();
     }

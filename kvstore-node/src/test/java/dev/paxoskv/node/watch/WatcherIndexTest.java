@@ -46,7 +46,7 @@ class WatcherIndexTest {
         Watcher watcher = new Watcher(
                 request,
                 Principal.NODE,
-                new WatchOutbox<>(() -> {}, _ -> {}, new Counts(), new Backlog(List.of(), () -> 0)),
+                new WatchOutbox<>(() -> {}, _ -> {}, _ -> {}, new Counts(), new Backlog(List.of(), () -> 0)),
                 0,
                 new OpenWatchers());
         index.add(watcher);

@@ -126,7 +126,7 @@ class WatchesTest {
 
     @Test
     @Timeout(300)
-    void endsPausedClientsIfAllEventsNeedTooMuchMemory() {
+    void rewindsPausedClientsIfAllEventsNeedTooMuchMemory() {
         TestClient stalled = smallBacklog.client();
         stalled.watch(WatchRequest.ofKey(bytes("a"), 2));
         stalled.stopReading();
@@ -140,7 +140,9 @@ class WatchesTest {
             assertThat(reader.next(1)).containsExactly(revision + " a=" + large);
         } while (revision < 6 || stalled.hasUnreadEvents());
         stalled.read();
-        assertThat(stalled.next(1)).containsExactly("end");
+        for (long each = 2; each <= revision; each++) {
+            assertThat(stalled.next(1)).containsExactly(each + " a=" + large);
+        }
     }
 
     @Test
@@ -248,6 +250,7 @@ class WatchesTest {
                 TestClient any = clients.get(random.nextInt(clients.size()));
                 if (random.nextBoolean()) {
                     any.stopReading();
+                    clients.forEach(TestClient::evict);
                 } else {
                     any.read();
                 }
