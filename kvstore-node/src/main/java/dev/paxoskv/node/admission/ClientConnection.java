@@ -96,6 +96,11 @@ public final class ClientConnection {
         Refusals.log(channel, cause);
     }
 
+    /** Logs that the node ends this whole connection, or one of its streams, because of unread answers. Any thread. */
+    public void evicted(boolean isWhole) {
+        Refusals.logEviction(channel, isWhole, Limit.UNREAD_BYTES.cause());
+    }
+
     /** Sets the number of bytes that have arrived. Returns false, and counts a rejection, if they do not fit. */
     public boolean countArrived(Ledger.Charge request, long total) {
         boolean fits = request.set(total);

@@ -98,7 +98,7 @@ public final class UnreadAnswers {
             wanted -= isNeeded ? answer.size : 0;
             if ((isNeeded || ledger.lacksSpare()) && ended.add(abort == null ? connection : answer.call)) {
                 connection.rejected(Limit.UNREAD_BYTES);
-                connection.refused(Limit.UNREAD_BYTES.cause());
+                connection.evicted(abort == null);
                 if (abort == null) {
                     connection.close();
                 } else {

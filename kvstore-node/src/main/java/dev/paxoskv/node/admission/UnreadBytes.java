@@ -1,6 +1,5 @@
 package dev.paxoskv.node.admission;
 
-import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -46,7 +45,7 @@ public final class UnreadBytes extends ChannelOutboundHandlerAdapter {
             ReferenceCountUtil.release(message);
             promise.tryFailure(new IllegalStateException("too many answers wait for their clients"));
             if (!connection.scope().hasEnded()) { // otherwise this is only the farewell of TLS
-                connection.refused(Limit.UNREAD_BYTES.cause());
+                connection.evicted(true);
             }
             connection.close();
         } else {

@@ -53,7 +53,21 @@ public final class Refusals {
         OF_PROCESS.report(client, port, cause);
     }
 
-    synchronized void report(@Nullable SocketAddress client, @Nullable SocketAddress port, String cause) {
+    /** Reports that the caller ends what it has served so far: a whole connection, or one of its streams. */
+    public static void logEviction(Channel connection, boolean isWhole, String cause) {
+        OF_PROCESS.report(
+                isWhole ? "closed a connection" : "reset a stream",
+                connection.remoteAddress(),
+                connection.localAddress(),
+                cause);
+    }
+
+    void report(@Nullable SocketAddress client, @Nullable SocketAddress port, String cause) {
+        report("refused a connection", client, port, cause);
+    }
+
+    private synchronized void report(
+            String action, @Nullable SocketAddress client, @Nullable SocketAddress port, String cause) {
         long now = nanoTime.getAsLong();
         if (logged.isEmpty() || now - periodStart >= PERIOD.toNanos()) {
             periodStart = now;
@@ -62,7 +76,7 @@ public final class Refusals {
         if (logged.size() > MOST_LINES) {
             return;
         }
-        String line = "refused a connection"
+        String line = action
                 + (client instanceof InetSocketAddress from ? " from " + from.getHostString() : "")
                 + (port instanceof InetSocketAddress to ? " to port " + to.getPort() : "")
                 + ": " + cause.substring(0, Math.min(cause.length(), LONGEST_CAUSE));

@@ -18,7 +18,6 @@ import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.network.HttpChannels;
 import dev.paxoskv.node.network.Refusals;
-import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
@@ -127,7 +126,7 @@ public final class RequestLimits {
         if (UnreadAnswers.isLarge(bytes)
                 && connection.callOf(request.streamId(), memory).countUnread(stream, bytes) == null
                 && !stream.hasEnded()) {
-            connection.refused(Limit.UNREAD_BYTES.cause());
+            connection.evicted(true);
             connection.close();
         }
     }
