@@ -2,7 +2,6 @@ package dev.paxoskv.node.recovery;
 
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
-import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
@@ -16,7 +15,6 @@ import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StateInstall;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -93,8 +91,7 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     }
 
     private StateSink begin(int alpha, long epoch, int featureLevel) {
-        Configuration alone = new Configuration(epoch, List.of(founder.as(storage.member())), List.of(), featureLevel);
-        Genesis formed = new Genesis(cluster, alpha, alone);
+        Genesis formed = new Genesis(cluster, alpha, founder.configuration(storage.member(), epoch, featureLevel));
         storage.form(formed);
         StateInstall begun = storage.install();
         genesis = formed;

@@ -44,7 +44,7 @@ public final class SavedStanding {
     }
 
     /** Returns the evidence with which the node would start. Like the node, it takes an unreadable file for an empty one. */
-    private static Standing.State of(Path directory, MemberId member) {
+    public static Standing.State of(Path directory, MemberId member) {
         try {
             return StandingCodec.decode(member, new HistoryFile(directory).read());
         } catch (IOException _) {

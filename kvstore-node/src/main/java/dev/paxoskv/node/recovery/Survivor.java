@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.storage.LogReader;
 import java.util.List;
@@ -60,12 +61,21 @@ public record Survivor(
         return configuration
                 .member(member)
                 .or(() -> genesis.configuration().member(member))
+                .filter(Member::isStarted)
                 .map(FirstMember::like);
     }
 
     /** Whether a member has this peer address, so that the others call it. */
     public boolean hasMemberAt(String address) {
         return configuration.members().stream().anyMatch(each -> ListedPeer.same(each.peerAddress(), address));
+    }
+
+    /** Whether the configuration has this member with this peer address. */
+    public boolean isListedAt(String address) {
+        return configuration
+                .member(member)
+                .filter(own -> ListedPeer.same(own.peerAddress(), address))
+                .isPresent();
     }
 
     /** Whether this member was removed according to the configuration: then it lacks later writes. */

@@ -26,7 +26,6 @@ import dev.paxoskv.node.replica.space.SpaceQuota;
 import dev.paxoskv.node.service.Chronicle;
 import dev.paxoskv.node.storage.HistoryFile;
 import dev.paxoskv.node.storage.NodeStorage;
-import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.transport.AddressBook;
 import dev.paxoskv.node.transport.HistoryKeeper;
 import dev.paxoskv.node.transport.LocalMember;
@@ -69,6 +68,7 @@ final class ClusterMember implements RenewalBackup {
     private final Consumer<String> onFailure;
     private final PeerChannels channels;
     private final PeerIdentify identify;
+    private final Rejoin rejoin;
     private final SecureRandom random = new SecureRandom();
     private final Thread starter;
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
@@ -103,6 +103,7 @@ final class ClusterMember implements RenewalBackup {
         this.watches = watches;
         this.channels = channels;
         this.identify = new PeerIdentify(channels);
+        this.rejoin = new Rejoin(config, identify);
         this.metrics = metrics;
         this.onFailure = onFailure;
         this.starter = Thread.ofPlatform().name("paxos-start").daemon(true).unstarted(this::formAndServe);
@@ -118,8 +119,7 @@ final class ClusterMember implements RenewalBackup {
     void open(Chronicle events, Consumer<Verdict> obedient) {
         verdicts = obedient;
         chronicle = events;
-        NodeStorage opened = StorageEngines.named(config.engine())
-                .openUnloaded(config.dataDirectory(), config.storage().withListener(metrics));
+        NodeStorage opened = rejoin.open(config.storage().withListener(metrics), this::checkSettings);
         storage = opened;
         Scrubber scrubs = new Scrubber(opened, config.scrub(), this::scrubbed);
         scrubber = scrubs;
@@ -127,13 +127,7 @@ final class ClusterMember implements RenewalBackup {
         if (opened.isLoaded() || opened.genesis().isEmpty()) {
             loaded.complete(null);
         }
-        Optional<Membership> membership = opened.genesis().map(genesis -> membership(opened, genesis));
-        membership.ifPresent(found -> IdentityCheck.check(config, opened.member(), found.genesis(), found.latest()));
-        PlaintextCheck.check(
-                config,
-                membership
-                        .flatMap(found -> found.latest().member(opened.member()))
-                        .filter(Member::isStarted));
+        Optional<Membership> membership = Rejoin.membership(opened);
         metrics.watch(service::status);
         metrics.watchers(watches);
         FormationRunner runner = runner(opened, membership);
@@ -205,11 +199,14 @@ final class ClusterMember implements RenewalBackup {
         return loaded;
     }
 
-    /** The cluster according to the data directory. */
-    private static Membership membership(NodeStorage opened, Genesis genesis) {
-        return new Membership(
-                genesis,
-                Configurations.of(genesis, opened.recovered().configurations()).latest());
+    private void checkSettings(NodeStorage opened) {
+        Optional<Membership> membership = Rejoin.membership(opened);
+        membership.ifPresent(found -> IdentityCheck.check(config, opened.member(), found.genesis(), found.latest()));
+        PlaintextCheck.check(
+                config,
+                membership
+                        .flatMap(found -> found.latest().member(opened.member()))
+                        .filter(Member::isStarted));
     }
 
     private FormationRunner runner(NodeStorage opened, Optional<Membership> membership) {
@@ -217,6 +214,9 @@ final class ClusterMember implements RenewalBackup {
         Formation rules = membership
                 .map(found -> Formation.formed(self, config.formation(), found))
                 .orElseGet(() -> new Formation(self, config.formation(), new ClusterId(nonZero())));
+        if (membership.isEmpty()) {
+            rejoin.pending().ifPresent(rules::accepted);
+        }
         return new FormationRunner(
                 rules, identify, genesis -> form(opened, genesis, rules.member()), FORMATION_INTERVAL);
     }
@@ -226,6 +226,7 @@ final class ClusterMember implements RenewalBackup {
             config.flaws().requireNoneToFound();
         }
         opened.form(genesis, member);
+        rejoin.joined();
     }
 
     private long nonZero() {
@@ -281,6 +282,9 @@ final class ClusterMember implements RenewalBackup {
         SharedStanding judge = saved == null ? loadStanding(opened, membership) : saved;
         ClusterDiscovery searching =
                 new ClusterDiscovery(identify, config.formation(), () -> running(runner.introduction()), judge);
+        if (opened.journalEnd() > 0) {
+            searching.reportInvitations(address -> rejoin.restartFor(address, onFailure));
+        }
         discovery = searching;
         endpoint.reportForeignCallers(searching);
         searching.askBeforeServing();
@@ -351,6 +355,7 @@ final class ClusterMember implements RenewalBackup {
         history = keeper;
         SharedStanding kept = keeper.start();
         kept.report(now -> now.configured(List.of(membership.latest())));
+        kept.follow(verdict -> rejoin.advise(membership.genesis().cluster(), verdict));
         standing = kept;
         return kept;
     }

@@ -211,6 +211,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "recovery",
                             "scope",
                             "paxos.standing",
                             "executable",

@@ -10,12 +10,16 @@ import dev.paxoskv.etcd.MemberListRequest;
 import dev.paxoskv.etcd.MemberListResponse;
 import dev.paxoskv.etcd.MemberPromoteRequest;
 import dev.paxoskv.etcd.MemberRemoveRequest;
+import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.node.cli.CommandLineRun;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +96,64 @@ class AddFirstIT {
                 .as("the exit code of a removed member")
                 .isZero();
         GrpcClient.answered(() -> clients.get(1).stub().put(GrpcClient.putRequest("k", ByteString.EMPTY)));
+    }
+
+    /** The first member lists only itself, so it would found a cluster on empty data. The second one does not list the third. */
+    @Test
+    void oldMembersRejoinAfterTheCommandInTheLog() {
+        List<NodeProcess> old = new ArrayList<>();
+        for (int index = 0; index < 3; index++) {
+            if (index > 0) {
+                add(index, false);
+            }
+            old.add(node(index, "data" + index, clientUrl(index)).start());
+            awaitReady(index);
+        }
+        put(0, "early");
+        old.getFirst().pause();
+        assertThat(Commands.succeeds("cp", "-Rp", directory + "/data0", directory + "/snapshot"))
+                .isTrue();
+        old.getFirst().resume();
+        old.get(1).kill();
+        put(2, "late");
+        old.getFirst().kill();
+
+        NodeProcess rolledBack = node(0, "snapshot", clientUrl(0)).start();
+        assertThat(rolledBack.awaitEnd(TestCluster.PATIENCE))
+                .as(rolledBack::output)
+                .isOne();
+        Matcher named = Pattern.compile("paxoskv (recover --data-dir \\S+ --ack\\S+ \\w+ --keep-members)")
+                .matcher(rolledBack.output());
+        assertThat(named.find()).as(rolledBack::output).isTrue();
+        String[] command = named.group(1).split(" ", -1);
+        assertThat(CommandLineRun.of(command).errors()).contains("Nothing was changed");
+        old.get(2).kill();
+        command[2] = directory + "/data2";
+        assertThat(CommandLineRun.of(command).exitCode()).isZero();
+        node(2, "data2", clientUrl(2)).start();
+        awaitReady(2);
+
+        node(0, "snapshot", clientUrl(0)).start();
+        awaitReady(0);
+        NodeProcess unaware = node(1, "data1", clientUrl(1)).start();
+        assertThat(unaware.awaitEnd(TestCluster.PATIENCE)).as(unaware::output).isOne();
+        assertThat(unaware.output()).contains("Start it again");
+        node(1, "data1", clientUrl(1)).start();
+        awaitReady(1);
+
+        assertThat(list(0).getMembersList()).hasSize(3).noneMatch(each -> each.getIsLearner());
+        RangeRequest late = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("late"))
+                .build();
+        clients.forEach(each -> assertThat(
+                        GrpcClient.answered(() -> each.stub().range(late)).getCount())
+                .isOne());
+        assertThat(directory.resolve("snapshot/before-recovery-1")).isNotEmptyDirectory();
+        assertThat(directory.resolve("data1/before-recovery-1")).isNotEmptyDirectory();
+    }
+
+    private void put(int through, String key) {
+        GrpcClient.answered(() -> clients.get(through).stub().put(GrpcClient.putRequest(key, ByteString.EMPTY)));
     }
 
     /** As with kubeadm, the list of a node ends with the node itself. */

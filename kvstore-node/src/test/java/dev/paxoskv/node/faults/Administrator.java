@@ -119,6 +119,8 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
     }
 
     private void rollBackAll(Machine newest, List<Machine> others) {
+        // a leader hears of each vote at once, and a follower only with the next probe
+        site.command(others, "leader", "transfer", newest.name());
         Map<Machine, Path> images = new HashMap<>();
         others.forEach(each -> images.put(each, each.image()));
         others.forEach(Machine::write);

@@ -179,6 +179,28 @@ final class Machine {
                 "recover", "--data-dir=" + data, "--acknowledge-data-loss=" + lost, "--replaces=" + lost));
     }
 
+    void recoverWithMembers() {
+        site.note("  paxoskv recover --keep-members on " + this);
+        Site.offline(
+                "recover",
+                "--data-dir=" + data,
+                "--acknowledge-data-loss=" + inspect().path("cluster_id").asText(),
+                "--keep-members");
+    }
+
+    /** Starts an invited node, and once more if it asks for that. Waits until it serves. */
+    void rejoin() {
+        restart();
+        Eventually.holds(() -> assertThat(!load().node().process().isAlive() || http().isReady())
+                .as("%s joins or exits", this)
+                .isTrue());
+        if (!load().node().process().isAlive()) {
+            assertThat(load().node().process().output()).contains("Start it again");
+            restart();
+        }
+        write();
+    }
+
     /** Waits until the node has acknowledged a new write. */
     void write() {
         Eventually.holds(() -> {

@@ -136,9 +136,25 @@ final class Repair {
                         each -> each.inspect().required("last_index").asLong()))
                 .orElseThrow();
         site.writes().writeOff(_ -> true);
+        if (isOnlyRolledBack(now)) {
+            now.out().forEach(node -> assertThat(node.detail()).contains("--keep-members"));
+            survivor.recoverWithMembers();
+            survivor.restart();
+            survivor.write();
+            founder = new Founder(survivor, survivor.image());
+            site.machines().stream().filter(each -> !each.equals(survivor)).forEach(Machine::rejoin);
+            return;
+        }
         survivor.recover();
         survivor.start();
         growFrom(survivor);
+    }
+
+    /** Whether the nodes look as if all disks were restored from snapshots of the same members. */
+    private static boolean isOnlyRolledBack(Situation now) {
+        return now.out().stream().allMatch(node -> node.reason().equals("rolled_back"))
+                && now.nodes().stream().allMatch(Said::isAtListedAddress)
+                && now.nodes().stream().map(Said::members).distinct().count() == 1;
     }
 
     /** Starts all other machines on empty directories, and adds them to the cluster of this one. */

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.Created;
 import dev.paxoskv.node.recovery.Origin;
 import dev.paxoskv.node.recovery.RestoreResult;
+import java.util.List;
 import java.util.Optional;
 
 /** Reports the result of commands that found a cluster. */
@@ -53,14 +55,26 @@ final class FoundedReport {
                 "new cluster " + founded.genesis().cluster() + " at revision "
                         + founded.origin().revision() + ", one member: " + founded.member() + "\n"
                         + "with the data of " + text(founded.origin())
-                        + "Start a node on it. Then add other nodes with empty data directories: 'paxoskv member"
-                        + " add'. Do not repeat this command for them: each run creates a cluster of its own.";
+                        + nextSteps(founded)
+                        + " Do not repeat this command for them: each run creates a cluster of its own.";
             case AlreadyCreated before ->
                 (before.interrupted()
                                 ? "An earlier run was interrupted near its end; it is complete now: "
                                 : "An earlier run did this already; nothing was changed: ")
                         + "cluster " + before.genesis().cluster() + ", founded by member " + before.member();
         };
+    }
+
+    private static String nextSteps(Created founded) {
+        List<String> invited = founded.genesis().configuration().members().stream()
+                .filter(member -> !member.isStarted())
+                .map(Member::peerAddress)
+                .sorted()
+                .toList();
+        return invited.isEmpty()
+                ? "Start a node on it. Then add other nodes with empty data directories: 'paxoskv member add'."
+                : "Start a node on it. When it serves, start the nodes at " + String.join(", ", invited)
+                        + " as before, and once more if they exit. They set their old data aside, and join.";
     }
 
     private static String text(Origin origin) {

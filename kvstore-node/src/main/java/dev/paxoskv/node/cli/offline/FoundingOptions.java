@@ -18,6 +18,7 @@ import dev.paxoskv.node.storage.StorageEngines;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -177,7 +178,8 @@ final class FoundingOptions {
                 address("--peer", peer, known.map(FirstMember::peerAddress)),
                 address("--http", http, known.map(FirstMember::httpAddress)),
                 address("--grpc", grpc, known.map(FirstMember::grpcAddress)),
-                replaced().orElse(null));
+                replaced().orElse(null),
+                List.of());
     }
 
     private static String address(String option, @Nullable String given, Optional<String> known) {

@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
             "",
             "With --dry-run, only print what the directory contains. If several nodes survived, recover the one with",
             "the highest last_index. Writes that only the lost nodes had are lost, even acknowledged",
-            "ones. Stop every node of the old cluster first; none of them can join the new one. The old",
-            "data is kept in the directory, in before-recovery-N. If the command is interrupted, run it again.",
+            "ones. Stop every node of the old cluster first. They join the new one only with --keep-members.",
+            "The old data is kept in before-recovery-N in the directory. If the command is interrupted, run it again.",
             "",
             "Examples:",
             "  paxoskv recover --data-dir data --dry-run",
@@ -59,6 +59,17 @@ public final class RecoverCommand implements Callable<Integer> {
             paramLabel = "CLUSTER_ID",
             description = "The id of the cluster that lost its quorum.")
     private @Nullable String acknowledged;
+
+    @Option(
+            names = "--keep-members",
+            description = "Reserve a place for each other member. When its node starts, it moves its data to"
+                    + " before-recovery-N, and joins the new cluster. Never use this for a rehearsal.")
+    private boolean keepsMembers;
+
+    @Option(
+            names = "--allow-rolled-back",
+            description = "With --keep-members: accept a directory that is known to be rolled back.")
+    private boolean allowsRolledBack;
 
     @Option(names = "--dry-run", description = "Print what the data directory contains, and change nothing.")
     private boolean dryRun;
@@ -86,6 +97,9 @@ public final class RecoverCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--cluster-id must differ from the id of the lost cluster, so that old nodes cannot join");
         }
+        if (allowsRolledBack && !keepsMembers) {
+            throw new CommandFailure(ExitCode.USAGE, "--allow-rolled-back needs --keep-members");
+        }
         var _ = founding.replaced(); // an invalid value must not wait for the data to be read
         ExistingDirectory.require(directory);
         try {
@@ -97,13 +111,19 @@ public final class RecoverCommand implements Callable<Integer> {
             Optional<AlreadyCreated> before = QuorumLoss.before(directory, storage, wanted);
             if (before.isPresent()) {
                 founding.checkReplaced(console, directory, before.get());
+                if (keepsMembers
+                        && before.get().genesis().configuration().members().size() == 1) {
+                    console.err()
+                            .println("warning: --keep-members has no effect, because an earlier run has created the"
+                                    + " cluster without other members");
+                }
                 FoundedReport.print(console, founding.output(), before.get());
                 return ExitCode.OK;
             }
             try (QuorumLoss loss = QuorumLoss.in(directory, storage)) {
                 requireAcknowledgement(loss.survivor());
                 ClusterId lost = loss.survivor().genesis().cluster();
-                FirstMember founder = founding.successor(loss.survivor());
+                FirstMember founder = founder(loss.survivor());
                 Recovery recovery = loss.createCluster(lost, founder, founding.cluster(), founding.bump(console));
                 founding.checkReplaced(console, directory, recovery.founded());
                 tell(recovery, founder.replaces() != null && loss.survivor().hasMemberAt(founder.peerAddress()));
@@ -112,6 +132,28 @@ public final class RecoverCommand implements Callable<Integer> {
         } catch (StorageException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
         }
+    }
+
+    private FirstMember founder(Survivor survivor) {
+        FirstMember founder = founding.successor(survivor);
+        if (!keepsMembers) {
+            return founder;
+        }
+        ClusterId old = survivor.genesis().cluster();
+        if (!survivor.isListedAt(founder.peerAddress()) || !old.equals(founder.replaces())) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--keep-members needs a current member that keeps its peer address and replaces cluster " + old
+                            + ". Leave it out for a copy. Nothing was changed");
+        }
+        if (!allowsRolledBack && SavedStanding.isRolledBack(directory, survivor.member())) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    "this directory was rolled back, so another member probably has newer data. Compare them with"
+                            + " --dry-run. If this one continues from the highest log index, add --allow-rolled-back."
+                            + " Nothing was changed");
+        }
+        return founder.inviting(survivor.configuration());
     }
 
     private void describe(StorageEngine storage) {
@@ -180,11 +222,12 @@ public final class RecoverCommand implements Callable<Integer> {
     private void tell(Recovery recovery, boolean stopsOldMembers) {
         ObjectNode json = FoundedReport.json(recovery.founded());
         recovery.kept().ifPresent(kept -> json.put("kept", kept.toString()));
-        String text = describe(recovery.survivor()) + "\n" + FoundedReport.text(recovery.founded())
-                + (stopsOldMembers
+        String warning = (stopsOldMembers
                         ? "\nThe members of the replaced cluster stop serving when they reach this node. Keep them off"
                         : "\nThis node does not stop a majority of the old members. Unless it is a copy, keep them off")
-                + ", and take their addresses from all clients: together they could still serve the old data."
+                + ", and take their addresses from all clients: together they could still serve the old data.";
+        String text = describe(recovery.survivor()) + "\n" + FoundedReport.text(recovery.founded())
+                + (keepsMembers ? "" : warning)
                 + recovery.kept()
                         .map(kept -> "\nThe old data is kept in " + kept)
                         .orElse("");

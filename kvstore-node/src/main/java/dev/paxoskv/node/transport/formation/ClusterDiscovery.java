@@ -39,6 +39,7 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
     private final SharedStanding standing;
     private final Set<String> inquiries = ConcurrentHashMap.newKeySet();
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private volatile Consumer<String> invitations = _ -> {};
 
     /**
      * Creates an inactive discovery.
@@ -54,6 +55,11 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
         this.plan = plan;
         this.self = self;
         this.standing = standing;
+    }
+
+    /** Passes on the address of a node each time that it invites this one to its cluster. The listener must not block. */
+    public void reportInvitations(Consumer<String> listener) {
+        invitations = listener;
     }
 
     /** A lone member needs no other node to serve, so it first waits for the answers of those in its settings. */
@@ -117,6 +123,9 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
                 .thenAccept(answer -> {
                     Introduction me = self.get();
                     standing.report(now -> now.answered(plan, me, address, answer));
+                    if (standing.get(now -> now.isInvited(plan, me, address, answer))) {
+                        invitations.accept(address);
+                    }
                     answered.accept(me, answer);
                 })
                 .exceptionally(_ -> null);

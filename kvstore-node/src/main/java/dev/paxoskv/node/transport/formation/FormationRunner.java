@@ -265,7 +265,7 @@ public final class FormationRunner {
             formation.stored();
             me = formation.introduction();
         }
-        boolean founder = genesis.configuration().member(me.member()).isPresent();
+        boolean founder = genesis.configuration().isVoter(me.member());
         LOG.infof(
                 "%s cluster %s with members %s",
                 founder ? "formed" : "joined",

@@ -59,6 +59,9 @@ public final class Formation {
     /** The peer address of a member of an existing cluster that has called this node. */
     private @Nullable String caller;
 
+    /** The cluster that this node has left for an {@link Invitation}. */
+    private @Nullable ClusterId left;
+
     private MemberId pledgedTo = MemberId.NONE;
 
     /** Responses to questions below this number are ignored. */
@@ -141,7 +144,8 @@ public final class Formation {
         if (question.label() != 0) {
             answers.put(question.label(), answer);
         }
-        if (answer.membership() != null) {
+        if (answer.membership() != null
+                && !answer.membership().genesis().cluster().equals(left)) {
             joining.heard(answer.membership());
         }
         return joining.home().map(this::decide);
@@ -152,7 +156,18 @@ public final class Formation {
      * cluster. A founder whose list has only itself cannot learn in another way that it has lost its disk.
      */
     public void calledBy(String peerAddress) {
-        caller = peerAddress;
+        if (left == null) {
+            caller = peerAddress;
+        }
+    }
+
+    /**
+     * This node has set its data aside for an invitation. Whatever its settings say, it asks the recovered node, and helps to
+     * found no cluster. It ignores the old members, which would take it for one that has lost its disk.
+     */
+    public void accepted(Invitation invitation) {
+        caller = invitation.address();
+        left = invitation.replaced();
     }
 
     /** The member id to store with the genesis. */
@@ -270,6 +285,7 @@ public final class Formation {
 
     private boolean isMyCoordinator(Introduction asker) {
         return plan.mode() == Mode.STATIC
+                && left == null
                 && !plan.isCoordinator()
                 && asker.label() == plan.list().lowestLabel()
                 && asker.membership() == null

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,14 @@ public record Introduction(
         /** Returns a newly formed cluster. */
         public static Membership of(Genesis genesis) {
             return new Membership(genesis, genesis.configuration());
+        }
+
+        /** The members that a recovery has reserved, and that no directory has claimed yet. */
+        public List<Member> invited() {
+            return latest.members().stream()
+                    .filter(member -> !member.isStarted()
+                            && genesis.configuration().member(member.id()).isPresent())
+                    .toList();
         }
 
         /** Returns the cluster with this configuration, if it is newer. */

@@ -22,8 +22,18 @@ public final class Advice {
         return "the data directory of member " + member
                 + " was rolled back: it lacks data that the member had on disk, so it must not vote. Start the node with"
                 + " its newest directory. If that is lost, or the node has served on this one, " + replace(member)
-                + ". After all disks were restored from snapshots, that is the newest one: 'paxoskv recover --data-dir DIR'"
-                + " shows its log index and the option to add. Under the Kubernetes operator, set spec.recovery instead";
+                + ". After all disks were restored from snapshots, that is the newest one: 'paxoskv recover --data-dir DIR"
+                + " --keep-members' shows its log index and the option to add, and the others then join it by themselves."
+                + " Under the Kubernetes operator, set spec.recovery instead";
+    }
+
+    /** Names the whole command for a cluster that rollbacks have left without a quorum. */
+    public static String recovery(ClusterId cluster, String directory) {
+        String word = directory.matches("[\\w/.-]+") ? directory : "'" + directory.replace("'", "'\\''") + "'";
+        return "if all disks were restored from snapshots and no member serves, stop the member that reports no rollback"
+                + " (of several, the one with the highest log index in 'paxoskv recover --dry-run'). Run this command on"
+                + " that one only, with its data directory, and then start all nodes as before: paxoskv recover --data-dir "
+                + word + " --acknowledge-data-loss " + cluster + " --keep-members";
     }
 
     static String filesMissing(MemberId member, String file) {
@@ -89,9 +99,12 @@ public final class Advice {
                         + " 'paxoskv member remove' there if it lists this node, " + REJOIN + "." + READMIT;
     }
 
-    static String replaced(String address, ClusterId cluster) {
+    static String replaced(String address, ClusterId cluster, boolean isInvited) {
+        String joining = isInvited
+                ? ". This node joins it by itself when it starts while that one serves. If its place there is gone,"
+                : ". To join that one,";
         return "this node belongs to a second cluster, and rejects requests: an administrator has replaced its cluster"
-                + " with cluster " + cluster + " at " + address + ". To join that one, stop this node, " + REJOIN + "."
+                + " with cluster " + cluster + " at " + address + joining + " stop this node, " + REJOIN + "."
                 + READMIT;
     }
 

@@ -47,9 +47,32 @@ record Meeting(
         return own.genesis().cluster().equals(answer.replaced());
     }
 
-    /** Whether both clusters have a member at the dialed address. */
+    /** Whether both clusters have a member at the dialed address. A reservation of theirs does not count. */
     boolean isInPlaceOfMember() {
-        return includes(addresses(own), address) && includes(addresses(theirs), address);
+        return includes(addresses(own), address)
+                && includes(
+                        theirs.latest().members().stream()
+                                .filter(member ->
+                                        member.isStarted() || member.id().equals(answer.member()))
+                                .map(Member::peerAddress),
+                        address);
+    }
+
+    /**
+     * Whether they replace this node's cluster, and have kept its place. Both nodes must have been started with their listed
+     * addresses, so that a copy neither invites nor is invited. The operator replaces managed members itself.
+     */
+    boolean invites() {
+        return plan.mode() != FormationPlan.Mode.MANAGED
+                && declaresReplacement()
+                && isInPlaceOfMember()
+                && answer.line().filter(line -> isAt(line, address)).isPresent()
+                && isAt(plan.own(), ownAddress())
+                && includes(theirs.invited().stream().map(Member::peerAddress), ownAddress());
+    }
+
+    private static boolean isAt(ListedPeer line, String listed) {
+        return ListedPeer.same(ListedPeer.withHost(line.peer(), ListedPeer.host(listed)), listed);
     }
 
     /** Their member with the name and the address of this node, which is the only member of its cluster. */

@@ -113,7 +113,7 @@ public final class OtherClusters {
     /** Whether a cluster may exist by mistake. One that has had a second member is intended, and so is a managed one. */
     public static boolean isLone(FormationPlan plan, Membership own) {
         return plan.mode() != FormationPlan.Mode.MANAGED
-                && own.latest().members().size() == 1
+                && own.latest().members().size() - own.invited().size() == 1
                 && own.latest().removed().isEmpty();
     }
 
@@ -145,7 +145,7 @@ public final class OtherClusters {
         claims.removeIf(claim -> claim.rival().addresses().isEmpty());
     }
 
-    private boolean isOverruled(ClusterId cluster) {
+    boolean isOverruled(ClusterId cluster) {
         return cluster.equals(replaced) || ignored.contains(cluster);
     }
 
@@ -184,7 +184,8 @@ public final class OtherClusters {
 
     private static Optional<Rival> againstMember(Meeting meeting, boolean hasQuorum) {
         if (meeting.isInPlaceOfMember() && meeting.declaresReplacement()) {
-            return Optional.of(meeting.rival(Advice.replaced(meeting.address(), meeting.cluster()), false));
+            return Optional.of(
+                    meeting.rival(Advice.replaced(meeting.address(), meeting.cluster(), meeting.invites()), false));
         }
         return !hasQuorum
                         && meeting.isInPlaceOfMember()

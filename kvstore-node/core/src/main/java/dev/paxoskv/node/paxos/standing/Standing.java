@@ -195,6 +195,19 @@ public final class Standing {
         others.answered(plan, own, isMajorityWith(accepting), address, answer);
     }
 
+    /**
+     * Whether an answer, after {@link #answered}, lets this node set its data aside and join the cluster that replaces its own.
+     * Never for a node that was removed, or whose process has the last copy of its files.
+     */
+    public boolean isInvited(FormationPlan plan, Introduction own, String address, Introduction answer) {
+        Membership theirs = answer.membership();
+        return theirs != null
+                && answer.serves()
+                && verdict().isOutFor(Cause.SECOND_CLUSTER)
+                && !others.isOverruled(theirs.genesis().cluster())
+                && new Meeting(plan, own, Objects.requireNonNull(own.membership()), address, answer, theirs).invites();
+    }
+
     /** Whether this node reaches no other member that it needs, and that could tell it of a rollback. */
     public boolean isOnItsOwn() {
         return accepting.isEmpty() || isOnlyVoter();
