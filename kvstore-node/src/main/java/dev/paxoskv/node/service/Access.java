@@ -7,6 +7,7 @@ import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.request.StoreException;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Authorization;
@@ -64,7 +65,8 @@ final class Access {
                 () -> follow().phase() == FollowOperation.Phase.SEALED,
                 turns.timeoutNanos(),
                 System::nanoTime,
-                CompletableFuture.delayedExecutor(SEALED_TICK_MILLIS, TimeUnit.MILLISECONDS));
+                tick -> CompletableFuture.delayedExecutor(SEALED_TICK_MILLIS, TimeUnit.MILLISECONDS)
+                        .execute(() -> PeriodicTasks.runGuarded("sealed writes", tick)));
         this.protectsAdministration = protectsAdministration;
     }
 

@@ -47,9 +47,14 @@ final class LeaderLoss {
     }
 
     private void check(int failedBefore) {
-        int failed = isCutOff.getAsBoolean() ? failedBefore + 1 : 0;
-        List<Runnable> ended = failed >= CHECKS ? takeAll() : List.of();
-        schedule(failed);
+        int failed = failedBefore;
+        List<Runnable> ended;
+        try {
+            failed = isCutOff.getAsBoolean() ? failedBefore + 1 : 0;
+            ended = failed >= CHECKS ? takeAll() : List.of();
+        } finally {
+            schedule(failed);
+        }
         ended.forEach(Runnable::run);
     }
 

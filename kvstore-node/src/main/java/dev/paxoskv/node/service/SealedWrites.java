@@ -67,15 +67,18 @@ final class SealedWrites {
         boolean unsealed;
         List<Waiting> due;
         synchronized (this) {
-            unsealed = !isSealed.getAsBoolean();
-            long now = nanoTime.getAsLong();
-            waiting.removeIf(each -> each.unsealed().isCancelled());
-            due = waiting.stream()
-                    .takeWhile(each -> unsealed || now - each.since() >= timeoutNanos)
-                    .toList();
-            waiting.subList(0, due.size()).clear();
-            if (!waiting.isEmpty()) {
-                nextTick.execute(this::tick);
+            try {
+                unsealed = !isSealed.getAsBoolean();
+                long now = nanoTime.getAsLong();
+                waiting.removeIf(each -> each.unsealed().isCancelled());
+                due = waiting.stream()
+                        .takeWhile(each -> unsealed || now - each.since() >= timeoutNanos)
+                        .toList();
+                waiting.subList(0, due.size()).clear();
+            } finally {
+                if (!waiting.isEmpty()) {
+                    nextTick.execute(this::tick);
+                }
             }
         }
         due.forEach(each -> each.unsealed().complete(unsealed));

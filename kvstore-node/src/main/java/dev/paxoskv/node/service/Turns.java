@@ -14,6 +14,7 @@ import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RequestClasses;
 import dev.paxoskv.node.statemachine.User;
@@ -77,7 +78,7 @@ public final class Turns {
                 options,
                 alignedClock(),
                 tick -> CompletableFuture.delayedExecutor(tickMillis(node), TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(tick));
+                        .execute(() -> PeriodicTasks.runGuarded("turns", tick)));
     }
 
     /** Each tick wakes a thread. Only the limits of classes need fine steps; other ticks end long waits. */
@@ -262,16 +263,19 @@ public final class Turns {
 
     private void tick() {
         List<Turn> late = new ArrayList<>();
-        boolean ticks;
-        synchronized (this) {
-            long now = clock.getAsLong();
-            followClasses(now);
-            scheduler.tick(now, late::add);
-            ticking = !scheduler.isIdle();
-            ticks = ticking;
-        }
-        if (ticks) {
-            nextTick.execute(this::tick);
+        boolean ticks = true;
+        try {
+            synchronized (this) {
+                long now = clock.getAsLong();
+                followClasses(now);
+                scheduler.tick(now, late::add);
+                ticking = !scheduler.isIdle();
+                ticks = ticking;
+            }
+        } finally {
+            if (ticks) {
+                nextTick.execute(this::tick);
+            }
         }
         reject(late, Limit.NO_PROGRESS);
         for (Work work : Work.values()) {

@@ -2,6 +2,7 @@ package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
+import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.ProgressRule;
 import dev.paxoskv.node.watch.Watches;
@@ -20,7 +21,9 @@ public final class Watching {
         this.access = access;
         this.watches = watches;
         leaderLoss = new LeaderLoss(
-                access.turns()::isCutOff, CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run));
+                access.turns()::isCutOff,
+                check -> CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run)
+                        .execute(() -> PeriodicTasks.runGuarded("leader loss", check)));
     }
 
     /** Runs a task on the thread of a request, if this node has no leader for two to three seconds while the request is open. */

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.scope.Scope;
 import java.util.ArrayDeque;
@@ -21,6 +22,18 @@ class LeaderLossTest {
             cutOff = result;
             timer.remove().run();
         }
+    }
+
+    @Test
+    void aFailedCheckIsRepeated() {
+        LeaderLoss failing = new LeaderLoss(
+                () -> {
+                    throw new IllegalStateException("planted");
+                },
+                timer::add);
+        failing.tell(new Scope(), () -> ended.add("open"));
+        assertThatThrownBy(timer.remove()::run).hasMessage("planted");
+        assertThat(timer).hasSize(1);
     }
 
     @Test
