@@ -33,6 +33,7 @@ import dev.paxoskv.operator.status.Findings;
 import dev.paxoskv.operator.status.IssuerNotice;
 import dev.paxoskv.operator.status.PlannedStarts;
 import dev.paxoskv.operator.status.StatusBuilder;
+import dev.paxoskv.operator.status.Unreadable;
 import dev.paxoskv.operator.tls.CertificateKeeper;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.ClassKeeper;
@@ -165,6 +166,22 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
 
     @Override
     public UpdateControl<PaxosKVCluster> reconcile(PaxosKVCluster cluster, Context<PaxosKVCluster> context) {
+        return Unreadable.report(cluster, events)
+                .map(message -> reportUnreadable(cluster, message, context))
+                .orElseGet(() -> manage(cluster, context));
+    }
+
+    private UpdateControl<PaxosKVCluster> reportUnreadable(
+            PaxosKVCluster cluster, String message, Context<PaxosKVCluster> context) {
+        PaxosKVClusterStatus status = Unreadable.status(cluster, message, clock.instant());
+        metrics.unreadable(ResourceID.fromResource(cluster), Objects.requireNonNull(status.conditions()));
+        boolean outdated = !status.equals(cluster.getStatus())
+                && !StatusPatch.apply(cluster, new PaxosKVCluster(), status, context);
+        return UpdateControl.<PaxosKVCluster>noUpdate()
+                .rescheduleAfter(outdated ? settings.afterChange() : settings.quietInterval());
+    }
+
+    private UpdateControl<PaxosKVCluster> manage(PaxosKVCluster cluster, Context<PaxosKVCluster> context) {
         ClusterObjects cached = new CachedObjects(cluster, context);
         SpecReading.Rejection rejection = SpecReading.check(cluster);
         MemberOptions current = options(cached);

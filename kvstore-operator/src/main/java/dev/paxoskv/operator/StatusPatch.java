@@ -1,5 +1,6 @@
 package dev.paxoskv.operator;
 
+import dev.paxoskv.operator.api.v1alpha1.TolerantResource;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -18,10 +19,15 @@ final class StatusPatch {
      * <p>So an operator that was paused cannot restore an earlier stage of a recovery. It also cannot miss an edit, although
      * the framework ignores changes that are older than its own.
      *
+     * <p>An unreadable status stays, because it may be the only record of a recovery or of a file.
+     *
      * @param empty a new resource of the same kind, which becomes the patch
-     * @return whether the status was written
+     * @return false if the resource has changed, so that the caller must observe it again
      */
-    static <S, R extends CustomResource<?, S>> boolean apply(R resource, R empty, S status, Context<R> context) {
+    static <S, R extends TolerantResource<?, S>> boolean apply(R resource, R empty, S status, Context<R> context) {
+        if (resource.hasUnreadableStatus()) {
+            return true;
+        }
         empty.getMetadata().setName(resource.getMetadata().getName());
         empty.getMetadata().setNamespace(resource.getMetadata().getNamespace());
         empty.getMetadata().setResourceVersion(resource.getMetadata().getResourceVersion());

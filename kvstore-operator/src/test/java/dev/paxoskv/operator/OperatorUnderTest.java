@@ -36,6 +36,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the operator without its Quarkus application. */
@@ -130,6 +131,11 @@ public final class OperatorUnderTest implements AutoCloseable {
                         settings, new ScheduleReconciliation(client, events, metrics, clock)),
                 overrider -> overrider.settingNamespaces(namespaces));
         operator.start();
+    }
+
+    /** Whether the liveness probe succeeds. */
+    public boolean isLive() {
+        return new InformerLiveness(operator).call().getStatus() == HealthCheckResponse.Status.UP;
     }
 
     /** The setting of the packaged operator. */

@@ -41,6 +41,8 @@ public record BackupObservation(
     /** The state of the cluster. */
     public enum ClusterState {
         MISSING,
+        /** The resource cannot be read, so the image and the settings of a job are unknown. */
+        UNREADABLE,
         /** The cluster has no quorum. */
         NOT_AVAILABLE,
         AVAILABLE

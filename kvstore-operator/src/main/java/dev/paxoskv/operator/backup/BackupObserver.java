@@ -59,7 +59,7 @@ public final class BackupObserver {
                 settled ? ClaimState.PRESENT : claim(backup),
                 settled ? null : job(backup, jobs.saveName()),
                 terminating ? job(backup, jobs.deleteName()) : null);
-        return new BackupLook(observation, cluster);
+        return new BackupLook(observation, observation.cluster() == ClusterState.UNREADABLE ? null : cluster);
     }
 
     /** The result of a backup, from its conditions. */
@@ -91,6 +91,9 @@ public final class BackupObserver {
     private static ClusterState state(@Nullable PaxosKVCluster cluster) {
         if (cluster == null) {
             return ClusterState.MISSING;
+        }
+        if (cluster.problem().isPresent()) {
+            return ClusterState.UNREADABLE;
         }
         boolean serves =
                 cluster.getStatus() != null && holds(cluster.getStatus().conditions(), "Available");

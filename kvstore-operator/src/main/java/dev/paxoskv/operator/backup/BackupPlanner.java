@@ -53,6 +53,8 @@ public final class BackupPlanner {
     private static BackupAction begin(BackupObservation seen) {
         return switch (seen.cluster()) {
             case MISSING -> blocked(seen, "ClusterMissing", "the PaxosKVCluster in clusterName does not exist");
+            case UNREADABLE ->
+                blocked(seen, "ClusterUnreadable", "the operator cannot read the PaxosKVCluster: see its events");
             case NOT_AVAILABLE ->
                 blocked(seen, "ClusterNotAvailable", "the cluster is not available: see its condition Available");
             case AVAILABLE ->

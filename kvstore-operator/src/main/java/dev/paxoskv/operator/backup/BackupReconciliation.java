@@ -4,6 +4,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackup;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupStatus;
 import dev.paxoskv.operator.metrics.OperatorMetrics;
 import dev.paxoskv.operator.status.Events;
+import dev.paxoskv.operator.status.Unreadable;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -46,6 +47,9 @@ public final class BackupReconciliation {
 
     /** Reconciles. */
     public Done run(PaxosKVBackup backup) {
+        if (backup.problem().isPresent()) {
+            return unreadable(backup);
+        }
         BackupLook look = observer.look(backup);
         BackupActor.Outcome outcome = actor.perform(
                 backup,
@@ -60,8 +64,23 @@ public final class BackupReconciliation {
         return new Done(action, status, !Objects.equals(backup.getStatus(), status), rejected);
     }
 
+    /** Without the spec, no job can delete the file. It stays, so that the resource and its namespace can go. */
+    private Done unreadable(PaxosKVBackup backup) {
+        String message = Unreadable.report(backup, events).orElseThrow();
+        PaxosKVBackupStatus status = new BackupStatuses(backup, clock.instant()).unreadable(message);
+        String file = status.file() == null ? "any file" : "the file " + status.file();
+        BackupAction action = backup.isMarkedForDeletion()
+                ? new BackupAction.Release(
+                        "kept " + file + ": " + backup.problem().orElseThrow())
+                : new BackupAction.Idle();
+        return new Done(action, status, !status.equals(backup.getStatus()), null);
+    }
+
     /** Copies a written status to the annotations. */
     public void record(PaxosKVBackup backup, Done done) {
+        if (backup.problem().isPresent()) {
+            return;
+        }
         BackupRecord.update(backup, done.status()).ifPresent(annotations -> actor.annotate(backup, annotations));
     }
 

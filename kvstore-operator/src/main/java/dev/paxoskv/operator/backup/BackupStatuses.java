@@ -7,6 +7,7 @@ import dev.paxoskv.operator.api.v1alpha1.Unset;
 import dev.paxoskv.operator.backup.BackupObservation.Ended;
 import dev.paxoskv.operator.job.Runner;
 import dev.paxoskv.operator.status.ConditionList;
+import dev.paxoskv.operator.status.Unreadable;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -24,7 +25,9 @@ final class BackupStatuses {
 
     BackupStatuses(PaxosKVBackup backup, Instant now) {
         this.backup = backup;
-        this.old = BackupRecord.isRestored(backup) && BackupObserver.ended(backup.getStatus()) == Ended.NOT_YET
+        this.old = backup.problem().isEmpty()
+                        && BackupRecord.isRestored(backup)
+                        && BackupObserver.ended(backup.getStatus()) == Ended.NOT_YET
                 ? BackupRecord.read(backup)
                 : Objects.requireNonNullElse(backup.getStatus(), NONE);
         this.conditions =
@@ -39,6 +42,7 @@ final class BackupStatuses {
      * @param rejected why the action failed; null if it succeeded
      */
     PaxosKVBackupStatus after(BackupLook look, BackupAction action, Runner runner, @Nullable String rejected) {
+        conditions.remove("SpecAccepted");
         if (rejected != null && !(action instanceof BackupAction.Adopt)) {
             return waiting("ActionRejected", rejected);
         }
@@ -57,6 +61,17 @@ final class BackupStatuses {
             case BackupAction.Stuck stuck -> deleting(stuck.reason(), stuck.text());
             case BackupAction.Release _ -> old;
         };
+    }
+
+    /** The status of a backup with an unreadable spec. One that has ended keeps its result. */
+    PaxosKVBackupStatus unreadable(String text) {
+        conditions.set("SpecAccepted", false, Unreadable.REASON, text);
+        if (BackupObserver.ended(old) == Ended.NOT_YET) {
+            conditions.set("Complete", false, Unreadable.REASON, text);
+            conditions.set("Stalled", true, Unreadable.REASON, text);
+            conditions.remove("Reconciling");
+        }
+        return unchanged();
     }
 
     /** Sets the conditions for users, and {@code Reconciling} and {@code Stalled}, which Flux and Helm wait for. */

@@ -11,6 +11,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupScheduleStatus;
 import dev.paxoskv.operator.backup.ScheduleObservation.BackupView;
 import dev.paxoskv.operator.metrics.OperatorMetrics;
 import dev.paxoskv.operator.status.Events;
+import dev.paxoskv.operator.status.Unreadable;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,13 +82,16 @@ public final class ScheduleReconciliation {
      * @param remembered the backups of the schedule in the informer's cache
      */
     public Done run(PaxosKVBackupSchedule schedule, List<PaxosKVBackup> remembered) {
+        Optional<String> problem = Unreadable.report(schedule, events);
+        if (problem.isPresent()) {
+            return invalid(schedule, remembered, Unreadable.REASON, problem.get());
+        }
         CronTimes times;
         try {
             times = CronTimes.parse(
                     schedule.getSpec().schedule(), schedule.getSpec().timeZone());
         } catch (CronTimes.InvalidSchedule e) {
-            String text = String.valueOf(e.getMessage());
-            return end(schedule, new ScheduleStatuses(schedule, remembered, clock.instant()).unreadable(text), null);
+            return invalid(schedule, remembered, "InvalidSchedule", String.valueOf(e.getMessage()));
         }
         List<PaxosKVBackup> backups = remembered;
         ScheduleAction action = decide(schedule, times, backups);
@@ -98,6 +103,10 @@ public final class ScheduleReconciliation {
         PaxosKVBackupScheduleStatus status = new ScheduleStatuses(schedule, backups, clock.instant())
                 .after(action, times.after(clock.instant()).orElse(null), rejected);
         return end(schedule, status, rejected == null ? action : null);
+    }
+
+    private Done invalid(PaxosKVBackupSchedule schedule, List<PaxosKVBackup> backups, String reason, String text) {
+        return end(schedule, new ScheduleStatuses(schedule, backups, clock.instant()).unreadable(reason, text), null);
     }
 
     private Done end(
@@ -134,7 +143,11 @@ public final class ScheduleReconciliation {
                 retention == null ? null : retention.count(),
                 age == null ? null : Durations.parse(age),
                 Objects.requireNonNullElse(spec.failedHistory(), FAILED_KEPT),
-                backups.stream().map(ScheduleReconciliation::view).toList()));
+                // An unreadable backup never ends, and its deletion would leave its file behind.
+                backups.stream()
+                        .filter(backup -> backup.problem().isEmpty())
+                        .map(ScheduleReconciliation::view)
+                        .toList()));
     }
 
     /** The latest handled time, from the status and the backups, because either may be missing or outdated. */
@@ -166,7 +179,12 @@ public final class ScheduleReconciliation {
     private static Instant due(PaxosKVBackup backup) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(backup.getMetadata().getAnnotations(), Map.of());
-        return Instant.parse(annotations.getOrDefault(DUE, backup.getMetadata().getCreationTimestamp()));
+        String created = backup.getMetadata().getCreationTimestamp();
+        try {
+            return Instant.parse(annotations.getOrDefault(DUE, created));
+        } catch (DateTimeParseException edited) {
+            return Instant.parse(created);
+        }
     }
 
     private Optional<String> perform(PaxosKVBackupSchedule schedule, ScheduleAction action) {

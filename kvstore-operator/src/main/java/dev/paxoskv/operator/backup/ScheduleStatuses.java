@@ -38,8 +38,8 @@ final class ScheduleStatuses {
     }
 
     /** The status of an invalid schedule. */
-    PaxosKVBackupScheduleStatus unreadable(String text) {
-        conditions.set("Scheduled", false, "InvalidSchedule", text);
+    PaxosKVBackupScheduleStatus unreadable(String reason, String text) {
+        conditions.set("Scheduled", false, reason, text);
         return status(old.lastScheduleTime(), null);
     }
 

@@ -8,6 +8,7 @@ import dev.paxoskv.operator.api.v1alpha1.VerificationSpec;
 import dev.paxoskv.operator.job.CommandJob;
 import dev.paxoskv.operator.job.CommandPod;
 import dev.paxoskv.operator.job.JobProgress;
+import dev.paxoskv.operator.job.MemoryLimit;
 import dev.paxoskv.operator.job.PodDefaults;
 import dev.paxoskv.operator.job.PodImage;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -29,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The CronJob that runs {@code paxoskv archive verify}. Without a schedule it is suspended, but it exists: {@code deploy/undo}
@@ -217,14 +219,11 @@ public final class Verifier {
 
     /** A replay needs up to twice the heap of a member. */
     private static ResourceRequirements doubled(ResourceRequirements member) {
-        Quantity limit = member.getLimits().get("memory");
-        return limit == null
+        OptionalLong limit = MemoryLimit.of(member);
+        return limit.isEmpty()
                 ? member
                 : new ResourceRequirementsBuilder(member)
-                        .addToLimits(
-                                "memory",
-                                new Quantity(Math.ceilDiv(
-                                                2 * limit.getNumericalAmount().longValue(), 1 << 20) + "Mi"))
+                        .addToLimits("memory", new Quantity(Math.ceilDiv(2 * limit.getAsLong(), 1 << 20) + "Mi"))
                         .build();
     }
 }

@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -24,6 +23,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * A pod that runs one {@code paxoskv} command. It meets the Pod Security Standard <i>Restricted</i>, and cannot access the
@@ -166,12 +166,11 @@ public record CommandPod(
 
     /** Limits the heap to half of the container's memory limit. Without a limit, the launcher's default applies. */
     private List<EnvVar> heap() {
-        Quantity limit =
-                resources.getLimits() == null ? null : resources.getLimits().get("memory");
-        if (limit == null) {
+        OptionalLong limit = MemoryLimit.of(resources);
+        if (limit.isEmpty()) {
             return List.of();
         }
-        long mebibytes = Math.max(MIN_HEAP_MIB, limit.getNumericalAmount().longValue() / 2 / (1 << 20));
+        long mebibytes = Math.max(MIN_HEAP_MIB, limit.getAsLong() / 2 / (1 << 20));
         return List.of(new EnvVar("PAXOSKV_JAVA_OPTS", "-Xmx" + mebibytes + "m", null));
     }
 

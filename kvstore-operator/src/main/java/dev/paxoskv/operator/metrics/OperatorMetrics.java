@@ -104,6 +104,13 @@ public final class OperatorMetrics implements Metrics {
         }
     }
 
+    /** Counts a reconciliation of a cluster that cannot be read. The progress of its archive is unknown. */
+    public void unreadable(ResourceID cluster, List<Condition> conditions) {
+        countReconciliation(CLUSTERS, "stopped");
+        cluster(cluster, conditions);
+        remove(new Owner(CLUSTERS, cluster), LATEST_RESTORABLE);
+    }
+
     private static String reconciliationResult(Action action, Outcome outcome) {
         return switch (outcome.result()) {
             case DONE -> "changed";

@@ -36,8 +36,13 @@ public final class ConditionList {
         if (status) {
             Condition _ = set(type, true, reason, message);
         } else {
-            conditions.removeIf(condition -> condition.getType().equals(type));
+            remove(type);
         }
+    }
+
+    /** Removes a condition, if it exists. */
+    public void remove(String type) {
+        conditions.removeIf(condition -> condition.getType().equals(type));
     }
 
     /** Sets a condition to {@code Unknown}. */

@@ -164,7 +164,7 @@ class BackupPlannerTest {
                 }
             }
         }
-        assertThat(checked[0]).isEqualTo(3 * 3 * 3 * 5 * 5 * 8);
+        assertThat(checked[0]).isEqualTo(3 * 4 * 3 * 5 * 5 * 8);
     }
 
     private record Maybe(@Nullable JobView job) {}

@@ -159,6 +159,10 @@ final class OperatorHarness<N extends NodeRuntime> implements AutoCloseable {
         return OperatorUnderTest.elected(operatorClient("-" + identity), namespace, nodes.admin(), settings, identity);
     }
 
+    boolean isOperatorLive() {
+        return operator.isLive();
+    }
+
     void stopOperator() {
         operator.close();
     }
@@ -243,6 +247,14 @@ final class OperatorHarness<N extends NodeRuntime> implements AutoCloseable {
             """.formatted(kind, name, target) + spec.indent(2))
                 .inNamespace(target)
                 .create();
+    }
+
+    /** Ends the informer of Services. Only the mock stores such an object. */
+    void createUnreadableService() {
+        String _ = client.raw("/api/v1/namespaces/" + namespace + "/services", "POST", """
+            {"apiVersion":"v1","kind":"Service","metadata":{"name":"odd","labels":{"paxoskv.dev/cluster":"demo"}},
+            "spec":{"ports":[{"port":2147483648}]}}
+            """);
     }
 
     /** Creates a Secret with these decoded values. */

@@ -90,6 +90,15 @@ final class OperatorProcess implements AutoCloseable {
         }
     }
 
+    /** Whether the process runs, and its liveness probe succeeds. */
+    boolean isLive() {
+        try {
+            return get("/q/health/live").statusCode() == 200;
+        } catch (IOException | IllegalStateException exited) {
+            return false;
+        }
+    }
+
     /** All metrics in the format of Prometheus. */
     String metrics() {
         try {

@@ -56,6 +56,21 @@ class PackagedOperatorIT {
         }
     }
 
+    @Test
+    void needsRestartAfterEndOfInformerButNotForUnreadableSpec() {
+        assumeTrue(world.mock != null, "a process needs an API server without authentication");
+        world.stopOperator();
+        world.apply(OperatorHarness.THREE + "resources: {limits: {memory: ''}}");
+        try (OperatorProcess operator = start("one")) {
+            world.until("the rejection", () -> world.has("SpecAccepted", "False", "Unreadable"));
+            assertThat(operator.output()).contains("/demo: Unreadable: spec.resources.limits.memory");
+            world.until("the operator is ready", operator::isReady);
+            assertThat(operator.isLive()).isTrue();
+            world.createUnreadableService();
+            world.untilWithoutControllers("an exit or a failed probe", () -> !operator.isLive());
+        }
+    }
+
     /**
      * Manages many clusters, and edits one of them. {@code -Doperator.clusters=100} measures the performance. The default is
      * a few clusters, without time limits.

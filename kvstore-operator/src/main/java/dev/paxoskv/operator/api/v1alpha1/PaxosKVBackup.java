@@ -1,9 +1,9 @@
 package dev.paxoskv.operator.api.v1alpha1;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.crd.generator.annotation.SchemaSwap;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
         name = "Age",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
-public final class PaxosKVBackup extends CustomResource<PaxosKVBackupSpec, PaxosKVBackupStatus> implements Namespaced {
+@SchemaSwap(originalType = PaxosKVBackup.class, fieldName = "spec", targetType = PaxosKVBackupSpec.class)
+@SchemaSwap(originalType = PaxosKVBackup.class, fieldName = "status", targetType = PaxosKVBackupStatus.class)
+public final class PaxosKVBackup extends TolerantResource<PaxosKVBackupSpec, PaxosKVBackupStatus>
+        implements Namespaced {
 
     private static final long serialVersionUID = 1;
 
@@ -49,7 +52,7 @@ public final class PaxosKVBackup extends CustomResource<PaxosKVBackupSpec, Paxos
     @Override
     public boolean hasFinalizer(String finalizer) {
         boolean keepsFile = getSpec() != null && getSpec().deletionPolicy() != PaxosKVBackupSpec.DeletionPolicy.Delete;
-        return super.hasFinalizer(finalizer) || (keepsFile && !isMarkedForDeletion());
+        return super.hasFinalizer(finalizer) || ((keepsFile || problem().isPresent()) && !isMarkedForDeletion());
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.paxoskv.operator.api.v1alpha1;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.crd.generator.annotation.SchemaSwap;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -41,8 +41,16 @@ import org.jspecify.annotations.Nullable;
         name = "Age",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
-public final class PaxosKVBackupSchedule extends CustomResource<PaxosKVBackupScheduleSpec, PaxosKVBackupScheduleStatus>
-        implements Namespaced {
+@SchemaSwap(
+        originalType = PaxosKVBackupSchedule.class,
+        fieldName = "spec",
+        targetType = PaxosKVBackupScheduleSpec.class)
+@SchemaSwap(
+        originalType = PaxosKVBackupSchedule.class,
+        fieldName = "status",
+        targetType = PaxosKVBackupScheduleStatus.class)
+public final class PaxosKVBackupSchedule
+        extends TolerantResource<PaxosKVBackupScheduleSpec, PaxosKVBackupScheduleStatus> implements Namespaced {
 
     private static final long serialVersionUID = 1;
 

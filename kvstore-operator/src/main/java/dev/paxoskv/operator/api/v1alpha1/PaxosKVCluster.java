@@ -1,9 +1,9 @@
 package dev.paxoskv.operator.api.v1alpha1;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.crd.generator.annotation.SchemaSwap;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -40,7 +40,9 @@ import org.jspecify.annotations.Nullable;
         name = "Age",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
-public final class PaxosKVCluster extends CustomResource<PaxosKVClusterSpec, PaxosKVClusterStatus>
+@SchemaSwap(originalType = PaxosKVCluster.class, fieldName = "spec", targetType = PaxosKVClusterSpec.class)
+@SchemaSwap(originalType = PaxosKVCluster.class, fieldName = "status", targetType = PaxosKVClusterStatus.class)
+public final class PaxosKVCluster extends TolerantResource<PaxosKVClusterSpec, PaxosKVClusterStatus>
         implements Namespaced {
 
     /** Pauses the operator for this cluster while the value is {@code "true"}. The operator still updates the status. */
