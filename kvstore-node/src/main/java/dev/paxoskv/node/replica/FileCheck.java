@@ -33,7 +33,7 @@ final class FileCheck implements Runnable {
         }
         Optional<String> missing = missingFile.get();
         if (missing.isPresent() && wasMissing) {
-            throw new StorageException(missing.get() + " was deleted, moved or replaced");
+            throw new StorageException(missing.get() + " was deleted, moved or overwritten");
         }
         wasMissing = missing.isPresent();
         due = nanoTime.getAsLong() + INTERVAL_NANOS;

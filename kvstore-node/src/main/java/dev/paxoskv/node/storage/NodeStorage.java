@@ -192,7 +192,7 @@ public interface NodeStorage extends AutoCloseable {
     StateInstall install();
 
     /**
-     * Returns the path of a file that the next start needs, but that was deleted, moved or replaced. Thread-safe; may wait for
+     * Returns the path of a file that the next start needs, but that was deleted, moved or overwritten. Thread-safe; may wait for
      * the disk.
      */
     Optional<String> missingFile();

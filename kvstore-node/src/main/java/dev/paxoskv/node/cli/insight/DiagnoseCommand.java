@@ -118,12 +118,12 @@ public final class DiagnoseCommand extends ClientCommand {
                 + (deletion == null || deletion.user() == null ? "" : ", user: " + Cells.text(deletion.user()));
     }
 
-    /** What takes the space of the member that uses the most. */
+    /** What takes the space of the member that uses the most. One whose directory is gone cannot tell. */
     static Optional<String> space(StatusReport status) {
         return status.members().stream()
                 .flatMap(member -> Stream.ofNullable(member.status()))
                 .map(own -> own.report().space())
-                .filter(space -> space.shares() != null)
+                .filter(space -> space.shares() != null && space.usedBytes() > 0)
                 .max(Comparator.comparingLong(MemberStatus.Space::usedBytes))
                 .map(MemberStatus.Space::shares)
                 .map(shares -> "Space: %s current data, %s history, %s log"

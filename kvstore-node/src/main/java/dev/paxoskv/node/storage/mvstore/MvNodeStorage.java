@@ -93,7 +93,7 @@ final class MvNodeStorage implements NodeStorage {
         LogPosition opened = log.position();
         long needed = Math.min(meta.unapplied(), log.neededFrom(opened, opened.truncatedUpTo()));
         this.journal = Journal.open(disk, meta.directory().value(), options.segmentBytes(), scan);
-        this.files = new NeededFiles(disk, scan.segments());
+        this.files = new NeededFiles(disk, maps.file(), journal, scan.segments());
         log.reached(journal.end());
         this.journaledBytes.set(scan.end() - opened.journal());
         meta.upgrade();

@@ -64,7 +64,7 @@ class DamageTest {
                 .hasMessageContaining(file)
                 .hasMessageContaining("at byte " + batch)
                 .hasMessageContaining("log index seems to be")
-                .hasMessageContaining("remove this member from its cluster");
+                .hasMessageContainingAll("remove this member from its cluster", "snapshot restore");
     }
 
     @Test

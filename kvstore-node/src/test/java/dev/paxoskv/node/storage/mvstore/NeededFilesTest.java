@@ -1,6 +1,7 @@
 package dev.paxoskv.node.storage.mvstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageListener;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +91,35 @@ class NeededFilesTest {
             storage.checkpoint(applied).join();
             storage.truncate(applied);
         }
+        assertThat(storage.missingFile()).isEmpty();
+    }
+
+    @Test
+    void anOlderJournalTakesNoFurtherWrite() throws IOException {
+        Path last = segments().getLast();
+        byte[] old = Files.readAllBytes(last);
+        storage.append(Workload.batch(++batches));
+        Files.write(last, old);
+        assertThatThrownBy(() -> storage.append(Workload.batch(++batches))).hasMessageContaining("overwritten");
+        assertThat(storage.missingFile()).contains(last.toString());
+    }
+
+    @Test
+    void noticesEachTruncatedFile() throws IOException {
+        for (Path file : List.of(segments().getLast(), segments().getFirst(), data.resolve(StoreFile.NAME))) {
+            Files.write(file, new byte[0]);
+            assertThat(storage.missingFile()).contains(file.toString());
+        }
+    }
+
+    @Test
+    void backupsAndNewAttributesAreHarmless() throws IOException {
+        for (Path file : List.of(segments().getLast(), data.resolve(StoreFile.NAME))) {
+            Files.copy(file, root.resolve("backup"), StandardCopyOption.REPLACE_EXISTING);
+            Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+            assertThat(file.toFile().setReadOnly()).isTrue();
+        }
+        storage.append(Workload.batch(++batches));
         assertThat(storage.missingFile()).isEmpty();
     }
 }

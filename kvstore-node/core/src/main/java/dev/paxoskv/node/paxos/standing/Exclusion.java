@@ -17,7 +17,7 @@ public record Exclusion(Cause cause, String text, boolean isFinal) {
         SECOND_CLUSTER,
         /** Its data differs from that of a member, and no majority has confirmed it. */
         DIVERGED,
-        /** Files of its directory were deleted, moved or replaced while it ran. */
+        /** Files of its directory were deleted, moved or overwritten while it ran. */
         FILES_MISSING,
         /** Its cluster has removed it. */
         REMOVED,

@@ -32,7 +32,7 @@ public class DiskFileStore extends RandomAccessStore {
         super(config);
         this.disk = disk;
         path = disk.path(name);
-        file = disk.open(name, access);
+        file = disk.open(name, access).watched();
         init(path, access == Disk.Access.READ);
         setSize(file.size());
     }
@@ -143,6 +143,11 @@ public class DiskFileStore extends RandomAccessStore {
      */
     public List<DamagedChunk> findDamage(IntConsumer onRead) {
         return List.of();
+    }
+
+    /** Whether another process has overwritten or truncated the file. Thread-safe. */
+    public final boolean isOverwritten() {
+        return file.isOverwritten();
     }
 
     /** The bytes written since this was opened. */

@@ -145,6 +145,11 @@ public final class DirectoryDisk implements Disk {
         }
 
         @Override
+        public File watched() throws IOException {
+            return new WatchedFile(this);
+        }
+
+        @Override
         public long size() throws IOException {
             return channel.size();
         }

@@ -69,6 +69,16 @@ public interface Disk {
         /** Makes everything written durable, including the file's size. */
         void force() throws IOException;
 
+        /** Returns this file with a guard against other processes, if the disk has any. All writes must use the result. */
+        default File watched() throws IOException {
+            return this;
+        }
+
+        /** Whether another process has overwritten or truncated this {@link #watched} file. Thread-safe. */
+        default boolean isOverwritten() {
+            return false;
+        }
+
         /** The size in bytes. */
         long size() throws IOException;
 

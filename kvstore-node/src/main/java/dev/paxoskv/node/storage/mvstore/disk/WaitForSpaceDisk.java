@@ -163,6 +163,16 @@ public final class WaitForSpaceDisk implements Disk {
         }
 
         @Override
+        public File watched() throws IOException {
+            return new PatientFile(file.watched());
+        }
+
+        @Override
+        public boolean isOverwritten() {
+            return file.isOverwritten();
+        }
+
+        @Override
         public long size() throws IOException {
             return file.size();
         }

@@ -25,7 +25,7 @@ public final class Journal implements AutoCloseable {
     private final SpareSegments spares;
     private final Segments segments;
     private Segment current;
-    private Disk.File file;
+    private volatile Disk.File file;
     private long end;
     private int lastChecksum;
     private final ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
@@ -44,7 +44,7 @@ public final class Journal implements AutoCloseable {
             this.file = activate(current);
         } else {
             this.current = segments.last();
-            this.file = disk.open(current.name(), Disk.Access.WRITE);
+            this.file = disk.open(current.name(), Disk.Access.WRITE).watched();
         }
         if (end < current.base() + Segment.HEADER_BYTES) {
             this.end = current.base() + Segment.HEADER_BYTES;
@@ -73,6 +73,11 @@ public final class Journal implements AutoCloseable {
             file.write(lastBatch, position - current.base());
             file.force();
         }
+    }
+
+    /** Whether another process has overwritten or truncated the last segment. Thread-safe. */
+    public boolean isOverwritten() {
+        return file.isOverwritten();
     }
 
     /** The journal position after the last durable batch. */
@@ -128,6 +133,9 @@ public final class Journal implements AutoCloseable {
     private void rotate(long occupied) throws IOException {
         long size = Math.max(segmentBytes, roundUp(Segment.HEADER_BYTES + occupied));
         Segment next = new Segment(current.limit(), size, end, lastChecksum);
+        if (isOverwritten()) {
+            throw new IOException(current.name() + " was overwritten or truncated while it was in use");
+        }
         file.close();
         file = activate(next);
         current = next;
@@ -137,7 +145,7 @@ public final class Journal implements AutoCloseable {
     /** Turns a file into the next segment. Its header is durable before it gets the name of a segment. */
     private Disk.File activate(Segment next) throws IOException {
         String from = spares.take(next.size());
-        Disk.File opened = disk.open(from, Disk.Access.WRITE);
+        Disk.File opened = disk.open(from, Disk.Access.WRITE).watched();
         opened.write(next.header(member), 0);
         opened.force();
         disk.rename(from, next.name());
