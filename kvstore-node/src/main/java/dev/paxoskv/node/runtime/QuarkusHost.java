@@ -74,8 +74,8 @@ public final class QuarkusHost extends Application {
             FirstElection.await(node.service()::status, ELECTION);
             Application created = create();
             quarkus = created;
-            created.start(args);
             StandardStreams.attachLog();
+            created.start(args);
             node.announceWhenReady();
         } catch (Throwable e) {
             node.stop();

@@ -6,11 +6,8 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.logging.Handler;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
-import org.jboss.logmanager.ExtHandler;
-import org.jboss.logmanager.handlers.ConsoleHandler;
 
 /** Puts a {@link QueuedOutput} before the standard output and the standard error of a node's process. */
 public final class StandardStreams {
@@ -44,28 +41,21 @@ public final class StandardStreams {
                 lines -> LOG.warnf("dropped %d lines of this log, because it was not read in time", lines));
     }
 
-    /**
-     * Connects the console log after Quarkus has configured it. Its handler keeps the streams that it saw when its class was
-     * initialized, which for the native executable can be during the build.
-     */
-    static void attachLog() {
-        if (queues.isEmpty()) {
-            return;
-        }
+    /** Returns the queue for the console log. Quarkus must have read its configuration. */
+    private static QueuedOutput logQueue() {
         boolean usesError = ConfigProvider.getConfig()
                 .getOptionalValue("quarkus.log.console.stderr", Boolean.class)
                 .orElse(false);
-        consoles(java.util.logging.Logger.getLogger("").getHandlers())
-                .findFirst()
-                .ifPresent(console -> console.setOutputStream(usesError ? queues.getLast() : queues.getFirst()));
+        return usesError ? queues.getLast() : queues.getFirst();
     }
 
-    private static Stream<ConsoleHandler> consoles(Handler[] handlers) {
-        return Stream.of(handlers).flatMap(handler -> switch (handler) {
-            case ConsoleHandler console -> Stream.of(console);
-            case ExtHandler parent -> consoles(parent.getHandlers());
-            default -> Stream.empty();
-        });
+    /** Connects the console log as soon as Quarkus has configured it. Call it before Quarkus starts. */
+    static void attachLog() {
+        if (!queues.isEmpty()) {
+            for (Handler root : java.util.logging.Logger.getLogger("").getHandlers()) {
+                ConsoleRedirect.install(root, StandardStreams::logQueue);
+            }
+        }
     }
 
     /** Gives a slow reader a moment for the last lines. */

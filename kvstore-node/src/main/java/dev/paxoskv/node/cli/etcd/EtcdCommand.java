@@ -12,6 +12,7 @@ import io.smallrye.config.SmallRyeConfig;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -38,6 +39,9 @@ public final class EtcdCommand implements Callable<Integer> {
     private final Console console;
     private final String version;
     private List<String> arguments = List.of();
+
+    /** Held back, so that a full pipe does not keep the node from starting. */
+    private final List<String> warnings = new ArrayList<>();
 
     private EtcdCommand(Console console, String version) {
         this.console = console;
@@ -72,6 +76,8 @@ public final class EtcdCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (ConfigException invalid) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
+        } finally {
+            printWarnings(console);
         }
     }
 
@@ -85,12 +91,14 @@ public final class EtcdCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         settings.forEach(System::setProperty);
-        return NodeCommand.run(config -> {
-            rejectDataOfEtcd(flags, config);
-            if (flags.given("data-dir").isEmpty()) {
-                checkWorkingDirectory(Path.of("").toAbsolutePath(), config.dataDirectory(), this::warn);
-            }
-        });
+        return NodeCommand.run(
+                config -> {
+                    rejectDataOfEtcd(flags, config);
+                    if (flags.given("data-dir").isEmpty()) {
+                        checkWorkingDirectory(Path.of("").toAbsolutePath(), config.dataDirectory(), this::warn);
+                    }
+                },
+                () -> printWarnings(Console.ofProcess()));
     }
 
     private static List<InetAddress> resolve(String host) {
@@ -137,6 +145,11 @@ public final class EtcdCommand implements Callable<Integer> {
     }
 
     private void warn(String message) {
-        console.err().println("paxoskv: warning: " + message);
+        warnings.add(message);
+    }
+
+    private void printWarnings(Console target) {
+        warnings.forEach(message -> target.err().println("paxoskv: warning: " + message));
+        warnings.clear();
     }
 }

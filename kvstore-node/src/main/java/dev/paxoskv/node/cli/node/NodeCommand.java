@@ -194,15 +194,16 @@ public final class NodeCommand implements Callable<Integer> {
         tls.settings().forEach(NodeCommand::set);
         issuers.settings().forEach(NodeCommand::set);
         set("audit-file", auditFile);
-        return run(_ -> {});
+        return run(_ -> {}, () -> {});
     }
 
     /**
      * Runs a node with the settings of this process, and returns the exit code.
      *
      * @param check can reject the configuration before anything is opened
+     * @param beforeStart runs when the standard streams cannot block any more
      */
-    public static int run(Consumer<NodeConfig> check) {
+    public static int run(Consumer<NodeConfig> check, Runnable beforeStart) {
         if (!ImageMode.current().isNativeImage()) {
             NodeCommand.class.getClassLoader().setPackageAssertionStatus("dev.paxoskv", true);
         }
@@ -217,6 +218,7 @@ public final class NodeCommand implements Callable<Integer> {
             PortCheck.check(config);
             StandardStreams.install();
         }
+        beforeStart.run();
         configureHttp(config);
         return runNode(config);
     }
