@@ -15,6 +15,7 @@ import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StateInstall;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -114,14 +115,20 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
         SnapshotHeader header = filler().complete();
         long keys = install(header.slot());
         long revision = header.revision() + addedRevisions;
-        return founded(
-                new Origin(Optional.of(header.genesis().cluster()), Optional.empty(), header.slot(), revision, keys));
+        return founded(new Origin(
+                Optional.of(header.genesis().cluster()),
+                Optional.empty(),
+                header.slot(),
+                revision,
+                keys,
+                header.latestConfiguration().members()));
     }
 
     /** Makes a state from etcd durable, once it was read completely. */
     Created complete(EtcdSummary etcd, long slot) {
         long keys = install(slot);
-        return founded(new Origin(Optional.empty(), Optional.of(etcd), slot, etcd.revision() + addedRevisions, keys));
+        return founded(new Origin(
+                Optional.empty(), Optional.of(etcd), slot, etcd.revision() + addedRevisions, keys, List.of()));
     }
 
     /** Returns the number of keys. */

@@ -10,4 +10,9 @@ import dev.paxoskv.node.paxos.model.MemberId;
  * @param member its member
  * @param origin the source of the state
  */
-public record Created(Genesis genesis, MemberId member, Origin origin) implements RestoreResult {}
+public record Created(Genesis genesis, MemberId member, Origin origin) implements RestoreResult {
+    /** The peer address of its member. */
+    public String peerAddress() {
+        return genesis.configuration().member(member).orElseThrow().peerAddress();
+    }
+}

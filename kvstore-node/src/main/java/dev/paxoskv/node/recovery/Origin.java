@@ -1,7 +1,10 @@
 package dev.paxoskv.node.recovery;
 
+import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.snapshot.etcd.EtcdSummary;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,5 +15,16 @@ import java.util.Optional;
  * @param slot the slot after which the new cluster continues
  * @param revision the revision at which the new cluster continues
  * @param keys the number of keys
+ * @param members the members of {@code cluster} at that slot
  */
-public record Origin(Optional<ClusterId> cluster, Optional<EtcdSummary> etcd, long slot, long revision, long keys) {}
+public record Origin(
+        Optional<ClusterId> cluster,
+        Optional<EtcdSummary> etcd,
+        long slot,
+        long revision,
+        long keys,
+        List<Member> members) {
+    public boolean hasMemberAt(String address) {
+        return members.stream().anyMatch(each -> ListedPeer.same(each.peerAddress(), address));
+    }
+}

@@ -9,6 +9,7 @@ import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.recovery.Created;
 import dev.paxoskv.node.recovery.FirstMember;
+import dev.paxoskv.node.recovery.Origin;
 import dev.paxoskv.node.recovery.RestoreResult;
 import dev.paxoskv.node.recovery.RevisionBump;
 import dev.paxoskv.node.recovery.SavedStanding;
@@ -97,7 +98,7 @@ final class FoundingOptions {
     Optional<ClusterId> replaced() {
         Optional<ClusterId> old = Optional.ofNullable(replaces)
                 .filter(text -> !text.equals(NO_CLUSTER))
-                .map(text -> clusterId("--replaces", text));
+                .map(FoundingOptions::replacedId);
         if (old.isPresent() && old.equals(wantedCluster())) {
             throw usage("--cluster-id must differ from --replaces, so that old nodes cannot join");
         }
@@ -105,7 +106,7 @@ final class FoundingOptions {
     }
 
     /** Warns if {@code --replaces} may not do what its user expects. */
-    void checkReplaced(Console console, Path directory, RestoreResult result) {
+    void checkReplaced(Console console, Path directory, RestoreResult result, boolean isRecovery) {
         if (replaces == null) {
             return;
         }
@@ -116,13 +117,39 @@ final class FoundingOptions {
                             "warning: --replaces has no effect, because an earlier run has created the cluster. It replaces "
                                     + saved.map(ClusterId::toString).orElse(NO_CLUSTER));
         } else if (saved.isPresent() && result instanceof Created created) {
-            created.origin()
-                    .cluster()
-                    .filter(source -> !source.equals(saved.get()))
-                    .ifPresent(source -> console.err()
-                            .println("warning: the new cluster replaces cluster " + saved.get()
-                                    + ", but its data is from cluster " + source + ", whose members it does not stop"));
+            doubt(saved.get(), created.origin(), created.peerAddress(), isRecovery)
+                    .ifPresent(text -> console.err().println("warning: " + text));
         }
+    }
+
+    private static Optional<String> doubt(ClusterId replaced, Origin origin, String peer, boolean isRecovery) {
+        if (origin.cluster().equals(Optional.of(replaced))) {
+            return origin.hasMemberAt(peer)
+                    ? Optional.empty()
+                    : Optional.of("--replaces stops the old members only if --peer is the address of one of them,"
+                            + " but this data lists no member at " + peer + ". Keep them off");
+        }
+        // the recovery of an only member leaves nobody to stop
+        return origin.cluster()
+                .filter(_ -> !isRecovery || origin.members().size() > 1)
+                .map(source -> "the new cluster replaces cluster " + replaced + ", but its data is from cluster "
+                        + source + ", whose members it does not stop");
+    }
+
+    /** Whether the new node has the address of a member of the cluster that {@code --replaces} names, as far as its data tells. */
+    boolean stopsOldMembers(RestoreResult result) {
+        return result instanceof Created created
+                && created.origin().cluster().equals(replaced())
+                && created.origin().hasMemberAt(created.peerAddress());
+    }
+
+    /** etcdctl prints ids without leading zeros. */
+    private static ClusterId replacedId(String text) {
+        if (!text.matches("\\p{XDigit}{1,16}") || text.matches("0+")) {
+            throw usage("--replaces must be a cluster id of up to 16 hexadecimal digits, not all 0, or 'none', got \""
+                    + text + "\"");
+        }
+        return new ClusterId(Long.parseUnsignedLong(text, 16));
     }
 
     /** Returns the given id, or else a random one. */

@@ -110,7 +110,7 @@ public final class RecoverCommand implements Callable<Integer> {
             }
             Optional<AlreadyCreated> before = QuorumLoss.before(directory, storage, wanted);
             if (before.isPresent()) {
-                founding.checkReplaced(console, directory, before.get());
+                founding.checkReplaced(console, directory, before.get(), true);
                 if (keepsMembers
                         && before.get().genesis().configuration().members().size() == 1) {
                     console.err()
@@ -125,7 +125,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 ClusterId lost = loss.survivor().genesis().cluster();
                 FirstMember founder = founder(loss.survivor());
                 Recovery recovery = loss.createCluster(lost, founder, founding.cluster(), founding.bump(console));
-                founding.checkReplaced(console, directory, recovery.founded());
+                founding.checkReplaced(console, directory, recovery.founded(), true);
                 tell(recovery, founder.replaces() != null && loss.survivor().hasMemberAt(founder.peerAddress()));
                 return ExitCode.OK;
             }

@@ -136,8 +136,13 @@ public final class RestoreOptions {
     }
 
     private void report(Console console, RestoreResult restored) {
-        FoundedReport.print(console, founding.output(), restored);
-        founding.checkReplaced(console, directory, restored);
+        String text = FoundedReport.text(restored)
+                + (founding.stopsOldMembers(restored)
+                        ? "\nThe members of the replaced cluster stop serving when they reach this node. Keep them off,"
+                                + " and take their addresses from all clients."
+                        : "");
+        founding.output().print(console, text, FoundedReport.cluster(restored), () -> FoundedReport.json(restored));
+        founding.checkReplaced(console, directory, restored, false);
         writeResult(console, restored);
     }
 

@@ -329,7 +329,7 @@ class SnapshotCommandsTest {
         "--peer=copy:3000, none",
         "--replaces=none, none",
         "--peer=HOST:3000, 00000000000000aa",
-        "--replaces=00000000000000bb, 00000000000000bb"
+        "--replaces=bb, 00000000000000bb"
     })
     void recoverReplacesWhatItIsToldOrItsClusterAtAMembersAddress(String option, String expected) throws IOException {
         Path data = directory.resolve("data");
@@ -344,8 +344,32 @@ class SnapshotCommandsTest {
                 "-ojson"));
         CommandLineRun run = recover(data, lost, option, "-ojson");
         assertThat(replaced(data, json(run))).isEqualTo(expected);
-        assertThat(run.errors().contains("its data is from cluster " + lost)).isEqualTo(expected.endsWith("bb"));
+        assertThat(run.errors()).doesNotContain("does not stop");
         assertThat(data.resolve("before-recovery-1").resolve(HistoryFile.NAME)).exists();
+    }
+
+    @Test
+    void restoreConfirmsAReplacementAtAMembersAddress() throws IOException {
+        Path file = Files.write(directory.resolve("backup"), snapshot);
+        CommandLineRun run = run(
+                List.of("snapshot", "restore", file.toString(), "--data-dir=" + directory.resolve("data")),
+                "--name=n",
+                "--peer=127.0.0.1:3000",
+                "--http=host:4000",
+                "--grpc=host:5000",
+                "--replaces=" + CLUSTER);
+        assertThat(run.text()).contains("stop serving");
+        assertThat(run.errors()).doesNotContain("--replaces");
+    }
+
+    @Test
+    void restoreWarnsOfAReplacementThatStopsNobody() throws IOException {
+        Path file = Files.write(directory.resolve("backup"), snapshot);
+        CommandLineRun elsewhere = restore(file, directory.resolve("a"), "--replaces", CLUSTER);
+        assertThat(elsewhere.errors()).contains("no member at host:3000");
+        assertThat(elsewhere.text()).doesNotContain("stop serving");
+        assertThat(restore(file, directory.resolve("b"), "--replaces=bb").errors())
+                .contains("does not stop");
     }
 
     @Test
@@ -353,7 +377,8 @@ class SnapshotCommandsTest {
         Path file = Files.write(directory.resolve("backup"), snapshot);
         Path data = directory.resolve("data");
         String id = "--cluster-id=00000000000000aa";
-        assertThat(restore(file, data, "--replaces=old").errors()).contains("--replaces must be a cluster id");
+        assertThat(restore(file, data, "--replaces=old").errors())
+                .contains("--replaces must be a cluster id", "'none'");
         assertThat(restore(file, data, id, "--replaces=00000000000000aa").errors())
                 .contains("must differ");
         assertThat(data).doesNotExist();

@@ -37,7 +37,8 @@ public final class Advice {
     }
 
     static String filesMissing(MemberId member, String file) {
-        return file + " was deleted, moved or replaced while this node ran, so it has stopped voting. This process may"
+        return file
+                + " was deleted, moved or overwritten while this node ran, so it has stopped voting. This process may"
                 + " have the last copy of the data: before you stop it, run 'paxoskv snapshot save FILE --rescue' with"
                 + " this node as the endpoint. If the files were only moved, move them back and restart the node."
                 + " Otherwise, if the other members serve, run 'paxoskv member remove " + member + "', stop the node, "
@@ -96,7 +97,9 @@ public final class Advice {
                         + " them with empty ones (with --join, or --initial-cluster-state=existing). When all of them run,"
                         + " add each with 'paxoskv member add'." + READMIT
                 : found + ", which serves and expects this node. To join it, first stop this node, then run"
-                        + " 'paxoskv member remove' there if it lists this node, " + REJOIN + "." + READMIT;
+                        + " 'paxoskv member remove' there if it lists this node, " + REJOIN
+                        + ". To replace it, stop this node, and run 'paxoskv recover --data-dir DIR --replaces "
+                        + cluster + "'." + READMIT;
     }
 
     static String replaced(String address, ClusterId cluster, boolean isInvited) {

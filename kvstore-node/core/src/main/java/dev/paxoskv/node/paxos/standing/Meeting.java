@@ -108,6 +108,12 @@ record Meeting(
         return without(Stream.concat(addresses(theirs), Stream.of(address)), ownAddress());
     }
 
+    List<String> theirStartedAddresses() {
+        Stream<String> started =
+                theirs.latest().members().stream().filter(Member::isStarted).map(Member::peerAddress);
+        return without(Stream.concat(started, Stream.of(address)), ownAddress());
+    }
+
     private String ownAddress() {
         return own.latest()
                 .member(self.member())

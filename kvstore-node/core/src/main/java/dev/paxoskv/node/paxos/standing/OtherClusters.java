@@ -135,7 +135,13 @@ public final class OtherClusters {
     void answered(FormationPlan plan, Introduction self, boolean hasQuorum, String address, Introduction answer) {
         Membership own = Objects.requireNonNull(self.membership());
         Membership theirs = answer.membership();
-        if (theirs == null
+        if (theirs != null
+                && theirs.genesis().equals(own.genesis())
+                && own.latest().member(answer.member()).isPresent()
+                && !isLone(plan, own)) {
+            // an old directory that returns does not take back what an administrator has declared
+            claims.replaceAll(claim -> claim.rival().isProvisional() ? claim.without(address) : claim);
+        } else if (theirs == null
                 || theirs.genesis().equals(own.genesis())
                 || isOverruled(theirs.genesis().cluster())) {
             forget(address);
@@ -178,7 +184,9 @@ public final class OtherClusters {
             // the explanation names one node, and must not change with each answer of another
             Rival rival = known.filter(old -> old.isProvisional() == found.get().isProvisional())
                     .orElse(found.get());
-            claims.add(place, new Claim(rival.at(meeting.theirAddresses()), round, witnesses));
+            // an old member can still run in a place that they have only reserved
+            List<String> addresses = isLone ? meeting.theirAddresses() : meeting.theirStartedAddresses();
+            claims.add(place, new Claim(rival.at(addresses), round, witnesses));
         }
     }
 

@@ -238,6 +238,17 @@ class StandingTest {
     }
 
     @Test
+    void aReplacementOutlastsTheReturnOfTheOldDirectory() {
+        Node old = new Node(2, 2, OLD).serving();
+        assertThat(old.ask(lone(1, 2).replacingOld())).isPresent();
+        old.member.restart();
+        assertThat(old.ask(new Node(1, 1, OLD).serving())).contains(Cause.SECOND_CLUSTER);
+        assertThat(old.ask(new Node(21, 1, OLD).serving()))
+                .as("emptied and added meanwhile")
+                .isEmpty();
+    }
+
+    @Test
     void aLeftoverGivesWayOnlyWhileARestoredClusterServes() {
         Node old = new Node(2, 2, OLD);
         assertThat(old.ask(lone(1, 1).serving())).as("an empty store").isEmpty();
