@@ -15,7 +15,19 @@ class QuotedMessagesTest {
     private static final Path PAGE = Path.of("..", "src-docs", "operations", "troubleshooting.md");
     private static final Path BUILD_SCRIPT = Path.of("..", ".mvn", "find-jdk.sh");
 
-    private static final String MESSAGE_OF_THE_JDK = "Address already in use";
+    /** What the operating system, Go's standard library and grpc-go print. */
+    private static final List<String> FOREIGN_MESSAGES = List.of(
+            "Address already in use",
+            "Too many open files",
+            "connection refused",
+            "x509: certificate has expired or is not yet valid",
+            "x509: certificate signed by unknown authority",
+            "DeadlineExceeded",
+            "authentication handshake failed",
+            "error reading server preface",
+            "stream terminated by RST_STREAM",
+            "too_many_pings",
+            "trying to send message larger than max");
 
     /** The bold start of a paragraph, or the first column of a table. */
     private static final Pattern SYMPTOM = Pattern.compile("(?m)^(?:\\*\\*.*?\\*\\*|\\| .*? \\|)");
@@ -30,7 +42,7 @@ class QuotedMessagesTest {
 
     @Test
     void quotesExistingMessages() throws IOException {
-        String messages = sources() + Files.readString(BUILD_SCRIPT) + MESSAGE_OF_THE_JDK;
+        String messages = sources() + Files.readString(BUILD_SCRIPT) + String.join("\n", FOREIGN_MESSAGES);
         List<String> quoted = quotedParts();
         assertThat(quoted).hasSizeGreaterThan(50);
         assertThat(quoted).filteredOn(part -> !messages.contains(part)).isEmpty();
