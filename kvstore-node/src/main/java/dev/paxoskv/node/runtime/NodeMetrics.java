@@ -210,6 +210,9 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         FunctionCounter.builder("paxoskv.watch.events", watches, Watches::eventsSent)
                 .description("Events sent to watchers")
                 .register(registry);
+        FunctionCounter.builder("paxoskv.watch.evictions", watches, Watches::evictions)
+                .description("Times that a stream's waiting events were dropped for lack of memory")
+                .register(registry);
         FunctionCounter.builder("paxoskv.watchers.canceled", watches, Watches::canceled)
                 .description("Watchers canceled by this node")
                 .register(registry);

@@ -7,9 +7,10 @@ import java.util.concurrent.atomic.LongAdder;
  *
  * @param events the sent events
  * @param canceled the watchers that the node canceled
+ * @param evictions how often an outbox has dropped its events
  */
-record Counts(LongAdder events, LongAdder canceled) {
+record Counts(LongAdder events, LongAdder canceled, LongAdder evictions) {
     Counts() {
-        this(new LongAdder(), new LongAdder());
+        this(new LongAdder(), new LongAdder(), new LongAdder());
     }
 }

@@ -40,6 +40,9 @@ final class Distribution {
     /** The other watchers that have a large part of the revision. */
     private final Set<Watcher> heavy = new LinkedHashSet<>();
 
+    /** The watchers that end after their earlier events, and the revision that is too large for them. */
+    private final Map<Watcher, Long> oversized = new LinkedHashMap<>();
+
     private long bytes;
     private long eventBytes;
 
@@ -61,6 +64,7 @@ final class Distribution {
         concerned.forEach(Watcher::takeCollected); // from a read that failed
         concerned.clear();
         large.clear();
+        oversized.clear();
         bytes = 0;
         eventBytes = 0;
         VersionCursor changes = view.changes(from, 0);
@@ -142,8 +146,7 @@ final class Distribution {
                 boolean canceled = watcher.revisionBytes() == most;
                 if (canceled) {
                     revisionBytes -= watcher.skipRevision();
-                    watcher.end(
-                            "revision " + revision + " has more than 64 MiB of events; watch with the option fragment");
+                    oversized.put(watcher, revision);
                 }
                 return canceled;
             });
@@ -165,12 +168,18 @@ final class Distribution {
                 watchers.remove(watcher);
             } else if (!changes.isEmpty() && !offer(watcher, changes, reached, admitting)) {
                 large.remove(watcher);
+                oversized.remove(watcher);
                 watcher.next = changes.getFirst().version().modRevision();
                 watchers.remove(watcher);
                 behind.accept(watcher);
             }
         }
         concerned.clear();
+        oversized.forEach((watcher, revision) -> {
+            watchers.remove(watcher);
+            watcher.end("revision " + revision + " has more than 64 MiB of events; watch with the option fragment");
+        });
+        oversized.clear();
         large.forEach((watcher, revision) -> {
             watchers.remove(watcher);
             inParts.accept(watcher, revision);
@@ -181,7 +190,7 @@ final class Distribution {
     /** An outbox decides once for all its watchers. They share the changes, and each one left out would read them again. */
     private boolean offer(
             Watcher watcher, List<KeyChange> changes, long reached, Map<WatchOutbox<?>, Boolean> admitting) {
-        long revision = reached == 0 || large.containsKey(watcher)
+        long revision = reached == 0 || large.containsKey(watcher) || oversized.containsKey(watcher)
                 ? changes.getLast().version().modRevision()
                 : reached;
         WatchOutbox<?> outbox = watcher.outbox();

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class WatchOutbox<M> {
     private static final long MOST_BYTES = 1 << 20;
 
+    /** A stream ends if it loses its events this often in a row, because its turn may never come in time. */
+    static final int MOST_EVICTIONS = 3;
+
     private final Runnable wake;
     private final Consumer<Watcher> resume;
     private final Consumer<Watcher> recall;
@@ -40,6 +43,9 @@ public final class WatchOutbox<M> {
 
     /** Whether the client has taken nothing since its events were dropped. */
     private boolean evicted;
+
+    /** The evictions since the client last got events. */
+    private int evictions;
 
     private volatile boolean isReady;
 
@@ -204,6 +210,12 @@ public final class WatchOutbox<M> {
                 bytes -= next.bytes;
                 lastRead = System.nanoTime();
                 forget(next);
+                if (next.item instanceof Item.Events<M> || next.item instanceof Item.Large<M>) {
+                    evictions = 0;
+                }
+                if (hidesGap(next.item)) {
+                    return new Item.End<>();
+                }
             }
             if (!behind.isEmpty() && hasRoom()) {
                 resumed = behind;
@@ -216,6 +228,17 @@ public final class WatchOutbox<M> {
             counts.events().add(events.changes().size());
         }
         return next == null ? null : next.item;
+    }
+
+    /**
+     * A watcher that has ended cannot read its dropped events again, and its cancellation would say that the client has them.
+     * After the end of the stream, the client asks for them. A compaction tells it of the loss.
+     */
+    private boolean hidesGap(Item<M> item) {
+        return item instanceof Item.Canceled<M>(Watcher watcher, long compacted, String _)
+                && compacted == 0
+                && watcher.hasGap()
+                && !watcher.isCanceled();
     }
 
     private void forget(Entry<M> entry) {
@@ -289,11 +312,14 @@ public final class WatchOutbox<M> {
      */
     void evict() {
         Set<Watcher> rewound = new LinkedHashSet<>();
+        boolean starves;
         synchronized (this) {
             if (bytes == 0) {
                 return;
             }
             evicted = true;
+            counts.evictions().increment();
+            starves = ++evictions == MOST_EVICTIONS;
             bytes = 0;
             for (int left = entries.size(); left > 0; left--) {
                 Entry<M> entry = entries.remove();
@@ -318,5 +344,8 @@ public final class WatchOutbox<M> {
             behind.forEach(Watcher::rewind);
         }
         rewound.forEach(recall);
+        if (starves) {
+            end();
+        }
     }
 }

@@ -167,7 +167,7 @@ public final class Watcher {
 
     /** Goes back to the first dropped event, if there is one. No scan may have the watcher. */
     void rewind() {
-        if (hasGap()) {
+        if (hasGap() && !isClosed()) {
             next = firstDropped;
             complete = next - 1;
             firstDropped = 0;

@@ -248,6 +248,11 @@ public final class Watches implements AutoCloseable {
         return counts.canceled().sum();
     }
 
+    /** How often the waiting events of a client were dropped since the start. */
+    public long evictions() {
+        return counts.evictions().sum();
+    }
+
     private void fellBehind(Watcher watcher) {
         if (!watcher.isClosed()) {
             watcher.outbox().fellBehind(watcher);

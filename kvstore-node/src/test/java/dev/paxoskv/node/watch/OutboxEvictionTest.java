@@ -96,6 +96,64 @@ class OutboxEvictionTest {
         assertThat(read()).containsExactly("7", "large 8");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theEndOfAWatcherHidesNoDroppedEvents(boolean endsFirst) {
+        Watcher watcher = watch(2);
+        put("ab", 1);
+        rounds(5);
+        List<Runnable> steps = List.of(() -> watcher.end("too large"), outbox::evict);
+        (endsFirst ? steps : steps.reversed()).forEach(Runnable::run);
+        rounds(5);
+        assertThat(read()).containsExactly("end");
+    }
+
+    @Test
+    void theEventsBeforeAnOversizedRevisionPrecedeTheCancellation() {
+        for (byte key = 0; key < 70; key++) {
+            apply(Operation.Put.of(new byte[] {'a', key}, new byte[1_000_000]));
+        }
+        put("b", 1);
+        apply(new Operation.DeleteRange(new byte[] {'a'}, new byte[] {'z'}, false));
+        watches.watch(new WatchRequest(new byte[] {'a'}, new byte[] {'z'}, 72, true, true, true, false), outbox, 1);
+        assertThat(read()).containsExactly("72", "compacted 0");
+    }
+
+    @Test
+    void aWatcherThatHasLostNothingEndsAlone() {
+        watch(2);
+        put("a", 1);
+        rounds(5);
+        watch(3).end("too large");
+        outbox.evict();
+        assertThat(outbox.take()).isInstanceOf(Item.Canceled.class);
+        assertThat(read()).containsExactly("2");
+    }
+
+    @Test
+    void aStreamEndsOnlyIfItGetsNoEventBetweenSeveralEvictions() {
+        watch(2);
+        for (int revision = 2; revision <= 3; revision++) {
+            put("a", 1);
+            missTurns(WatchOutbox.MOST_EVICTIONS - 1);
+            assertThat(read()).containsExactly(Integer.toString(revision));
+        }
+        put("a", 1);
+        missTurns(WatchOutbox.MOST_EVICTIONS - 1);
+        outbox.evict();
+        assertThat(outbox.take()).isInstanceOf(Item.End.class);
+        assertThat(watches.evictions()).isEqualTo(3L * WatchOutbox.MOST_EVICTIONS - 2);
+    }
+
+    private void missTurns(int count) {
+        rounds(5);
+        for (int i = 0; i < count; i++) {
+            outbox.evict();
+            assertThat(outbox.take()).isNull();
+            rounds(5);
+        }
+    }
+
     private Watcher watch(long revision) {
         return watches.watch(
                 new WatchRequest(new byte[] {'a'}, new byte[] {'z'}, revision, true, true, true, true), outbox, 1);
