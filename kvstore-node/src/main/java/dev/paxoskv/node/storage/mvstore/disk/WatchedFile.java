@@ -25,6 +25,12 @@ final class WatchedFile implements Disk.File {
             return new Sample(position, ByteBuffer.wrap(start));
         }
 
+        /** One repeated byte is no header, and an older copy may well have it in the same place. */
+        boolean isFiller() {
+            return bytes.capacity() == SAMPLE_BYTES
+                    && bytes.slice(0, SAMPLE_BYTES - 1).equals(bytes.slice(1, SAMPLE_BYTES - 1));
+        }
+
         boolean overlaps(long from, long to) {
             return from < position + bytes.capacity() && position < to;
         }
@@ -103,7 +109,7 @@ final class WatchedFile implements Disk.File {
         beforeChange(position, end);
         Sample next = position == unsyncedEnd ? sample : Sample.of(from, position);
         file.write(from, position);
-        sample = next;
+        sample = next.isFiller() ? sample : next;
         unsyncedEnd = end;
         leastSize = Math.max(leastSize, end);
     }

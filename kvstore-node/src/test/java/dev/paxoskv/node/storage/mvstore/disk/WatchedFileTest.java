@@ -21,6 +21,18 @@ class WatchedFileTest {
     }
 
     @Test
+    void zerosAfterASyncDoNotReplaceTheHeader() throws IOException {
+        try (Disk.File file = create()) {
+            file.write(ByteBuffer.wrap(new byte[] {1}), 0);
+            file.force();
+            file.write(ByteBuffer.allocate(999), 1);
+            assertThat(file.isOverwritten()).isFalse();
+            Files.write(directory.resolve("file"), new byte[1000]);
+            assertThat(file.isOverwritten()).isTrue();
+        }
+    }
+
+    @Test
     void returnsNoForeignContentEvenIfTheLastPieceMatches() throws IOException {
         try (Disk.File file = create()) {
             file.write(ByteBuffer.wrap(new byte[] {1}), 0);
