@@ -29,6 +29,7 @@ final class ScheduleStatuses {
         this.schedule = schedule;
         this.old = Objects.requireNonNullElse(schedule.getStatus(), NONE);
         this.latestFirst = backups.stream()
+                .filter(backup -> backup.problem().isEmpty())
                 .sorted(Comparator.comparing((PaxosKVBackup backup) ->
                                 ScheduleReconciliation.view(backup).due())
                         .reversed())
