@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.api.probes.EtcdProbe;
 import dev.paxoskv.node.replica.NodeStatus;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.request.RequestException.Kind;
 import dev.paxoskv.node.replica.space.SpaceStatus;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -328,6 +331,22 @@ class HttpOnGrpcPortTest {
                 .containsOnly(200);
         etcd.store.failWith(null);
         assertThat(get("/readyz").statusCode()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/livez/serializable_read", "/readyz/serializable_read"})
+    void aLocalCheckDependsOnAStaleRead(String path) {
+        NodeStatus status = etcd.store.status();
+        EtcdProbe probe = EtcdProbe.of(path, false, List.of(), status).orElseThrow();
+        assertThat(List.of(Consistency.STALE, Consistency.LINEARIZABLE))
+                .map(working -> probe.confirmed(
+                                path,
+                                List.of(),
+                                status,
+                                read -> CompletableFuture.completedFuture(read.equals(working)))
+                        .join()
+                        .good())
+                .containsExactly(true, false);
     }
 
     @Test
