@@ -35,7 +35,7 @@ public record AcceptedInvitation(Path directory, StorageEngine engine) {
 
     /** The replacement syncs the directory, and so the name of the file, before it moves any data. */
     void save(Invitation invitation) {
-        ByteBuffer line = StandardCharsets.UTF_8.encode(invitation.replaced() + " " + invitation.address() + "\n");
+        ByteBuffer line = StandardCharsets.UTF_8.encode(invitation.cluster() + " " + invitation.address() + "\n");
         try (FileChannel out = PrivateFiles.open(
                 file(),
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING))) {

@@ -23,6 +23,7 @@ import dev.paxoskv.node.transport.formation.PeerIdentify;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,13 +83,20 @@ final class Rejoin {
         if (invitation.isEmpty()) {
             return opened;
         }
+        ClusterId replaced = opened.genesis().orElseThrow().cluster();
         long committed = opened.recovered().chosenUpTo();
         opened.close();
-        Path kept = accepted.accept(invitation.get());
+        Path kept = accept(invitation.get());
         LOG.warnf(
                 "%s joins the recovered cluster at %s. Its data of cluster %s, committed up to log index %d, is kept in %s",
-                config.name(), invitation.get().address(), invitation.get().replaced(), committed, kept);
+                config.name(), invitation.get().address(), replaced, committed, kept);
         return engine.openUnloaded(config.dataDirectory(), options);
+    }
+
+    /** Sets the data aside, unless the node could not start without it. Returns where the data is. */
+    Path accept(Invitation invitation) {
+        PlaintextCheck.check(config, Optional.empty());
+        return accepted.accept(invitation);
     }
 
     /** Only a member that is out for good asks, so no other start waits for the network. */
@@ -111,8 +119,9 @@ final class Rejoin {
                             standing.configured(List.of(own.latest()));
                             standing.answered(config.formation(), self, address, answer);
                             if (standing.isInvited(config.formation(), self, address, answer)) {
-                                first.complete(
-                                        Optional.of(new Invitation(own.genesis().cluster(), address)));
+                                Membership inviter = Objects.requireNonNull(answer.membership());
+                                first.complete(Optional.of(
+                                        new Invitation(inviter.genesis().cluster(), address)));
                             }
                         }))
                 .toArray(CompletableFuture<?>[]::new);

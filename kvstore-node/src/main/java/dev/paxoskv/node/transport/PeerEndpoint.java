@@ -58,6 +58,11 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     public interface Inquiry {
         /** Must not block. If it asks and gets an answer, it passes on this node's introduction and that answer. */
         void ask(String address, BiConsumer<Introduction, Introduction> answered);
+
+        /** Completes when the open question to an address, if there is one, was judged or has failed. */
+        default CompletableFuture<Void> settled(String address) {
+            return CompletableFuture.completedFuture(null);
+        }
     }
 
     /** Sets who gets the peer addresses of nodes that are not in this node's cluster, but call it or answer for a member. */
@@ -68,15 +73,17 @@ public final class PeerEndpoint extends PeerGrpc.PeerImplBase {
     void foreignCall(Handshake hello, Caller caller, BiConsumer<Introduction, Introduction> answered) {
         String address = Handshakes.printable(hello.getPeerAddress(), MAX_ADDRESS_LENGTH);
         if (!ListedPeer.host(address).isEmpty() && caller.isAt(address)) {
-            inquire(address, answered);
+            var _ = inquire(address, answered);
         }
     }
 
-    void inquire(String address, BiConsumer<Introduction, Introduction> answered) {
+    CompletableFuture<Void> inquire(String address, BiConsumer<Introduction, Introduction> answered) {
         Inquiry listener = foreignCallers;
-        if (listener != null) {
-            listener.ask(address, answered);
+        if (listener == null) {
+            return CompletableFuture.completedFuture(null);
         }
+        listener.ask(address, answered);
+        return listener.settled(address);
     }
 
     /** Sets the function that remembers renewals of leases for other members; called on network threads, must not block. */

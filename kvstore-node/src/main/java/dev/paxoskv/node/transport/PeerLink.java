@@ -84,8 +84,11 @@ final class PeerLink implements OutboundStream.Owner {
         /** A peer reports that this node was removed from the cluster by the configuration of this epoch. */
         void removed(MemberId by, long epoch);
 
-        /** A node of another cluster answers at the address of a peer. */
-        void foundOtherCluster(String address);
+        /** A node of another cluster answers at the address of a peer. Completes when that node was asked. */
+        CompletableFuture<Void> foundOtherCluster(String address);
+
+        /** Returns the barrier that all links share. */
+        StartBarrier barrier();
 
         /** A peer reports the IP address from which another member is connected to it. */
         void origin(MemberId member, InetAddress address);
@@ -115,6 +118,7 @@ final class PeerLink implements OutboundStream.Owner {
 
     void start() {
         channels.loop().execute(this::connect);
+        var _ = home.barrier().opened().thenRunAsync(this::drain, channels.loop());
     }
 
     void send(Message message) {
@@ -287,6 +291,10 @@ final class PeerLink implements OutboundStream.Owner {
                     "connected to peer %s (member %s) at %s, protocol version %d",
                     peer.name(), peer.member(), target(), version);
             listener.connected(peer.member());
+            home.barrier().tried(peer.member());
+            if (!home.barrier().opened().isDone()) {
+                later(home.barrier()::skipSilentPeers, StartBarrier.GRACE.toNanos());
+            }
         }
         drain();
     }
@@ -342,7 +350,7 @@ final class PeerLink implements OutboundStream.Owner {
         if (rejected.getReason() == ConnectReply.Reason.REASON_REMOVED_MEMBER) {
             home.removed(peer.member(), rejected.getConfigEpoch());
         } else if (rejected.getReason() == ConnectReply.Reason.REASON_OTHER_CLUSTER) {
-            home.foundOtherCluster(peer.address());
+            home.barrier().inquires(peer.member(), home.foundOtherCluster(peer.address()));
         }
     }
 
@@ -370,6 +378,7 @@ final class PeerLink implements OutboundStream.Owner {
         version = 0;
         stream = null;
         home.identities().disconnected(peer.member());
+        home.barrier().tried(peer.member());
         int lost = frames.clear();
         if (lost > 0) {
             listener.dropped(peer.member(), Drop.NOT_CONNECTED, lost);
@@ -398,6 +407,9 @@ final class PeerLink implements OutboundStream.Owner {
 
     private void drain() {
         drainScheduled.set(false);
+        if (!home.barrier().opened().isDone()) {
+            return;
+        }
         OutboundStream to = stream;
         if (to != null && to.isReady()) {
             home.identities().standing().separationFrom(peer.member()).ifPresent(denied -> to.end(denied.text()));

@@ -323,6 +323,8 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
     private final class Wiring implements InboundStreams.Guests, PeerLink.Home {
         private final InboundHandler handler;
         private final SpaceExchange space;
+        private final StartBarrier barrier =
+                new StartBarrier(known.peersOf(self.member()).keySet());
 
         Wiring(InboundHandler handler, SpaceExchange space) {
             this.handler = handler;
@@ -409,8 +411,13 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         }
 
         @Override
-        public void foundOtherCluster(String address) {
-            endpoint.inquire(address, (_, _) -> {});
+        public CompletableFuture<Void> foundOtherCluster(String address) {
+            return endpoint.inquire(address, (_, _) -> {});
+        }
+
+        @Override
+        public StartBarrier barrier() {
+            return barrier;
         }
 
         @Override

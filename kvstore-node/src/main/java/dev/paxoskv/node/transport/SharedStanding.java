@@ -32,6 +32,7 @@ public final class SharedStanding {
     private Consumer<Verdict> listeners = _ -> {};
     private volatile Verdict verdict;
     private volatile boolean rolledBack;
+    private volatile boolean replaced;
 
     /**
      * Continues with the evidence of a directory. Call it before the replica starts.
@@ -56,6 +57,7 @@ public final class SharedStanding {
     public synchronized void report(Consumer<Standing> evidence) {
         evidence.accept(standing);
         rolledBack = standing.journal().isRolledBack();
+        replaced = standing.isReplaced();
         Verdict now = standing.verdict();
         if (!now.equals(verdict)) {
             verdict = now;
@@ -85,6 +87,9 @@ public final class SharedStanding {
     Optional<Admission.Denied> separationFrom(MemberId member) {
         if (rolledBack) {
             return Optional.of(new Admission.Denied(ConnectReply.Reason.REASON_ROLLED_BACK, Advice.rolledBack(self)));
+        }
+        if (replaced) {
+            return Optional.of(new Admission.Denied(ConnectReply.Reason.REASON_NOT_READY, Advice.withholdsVotes(self)));
         }
         Optional<ContentComparison.Hash> ofMajority = outvotedBy();
         if (ofMajority.isPresent()) {

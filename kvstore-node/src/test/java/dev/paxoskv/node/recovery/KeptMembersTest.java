@@ -42,7 +42,7 @@ class KeptMembersTest {
 
     @Test
     void reservesThePlacesOfTheOthersInTheirRolesOnce() {
-        assertThat(recover().text()).contains("b:1, c:1, d:1");
+        assertThat(recover().text()).contains("b:1, c:1, d:1", "one at a time", "could still serve the old data");
         Survivor founder = inspect(directory);
         assertThat(founder.configuration().voters()).containsExactly(founder.member());
         assertThat(founder.configuration().featureLevel()).isEqualTo(Member.RESERVATIONS_LEVEL);
@@ -81,6 +81,17 @@ class KeptMembersTest {
         assertWaitsToJoin();
         accepted().forget();
         assertThat(accepted().pending()).isEmpty();
+    }
+
+    @Test
+    void theOldDataGetsTheHighestNumber() throws IOException {
+        Survivor before = inspect(directory);
+        Path earlier = Files.createDirectory(directory.resolve("before-recovery-2"));
+        Files.createFile(directory.resolve("before-recovery-7.tar"));
+
+        assertThat(accepted().accept(INVITATION)).hasFileName("before-recovery-3");
+        assertThat(inspect(directory.resolve("before-recovery-3"))).isEqualTo(before);
+        assertThat(earlier).isEmptyDirectory();
     }
 
     @Test

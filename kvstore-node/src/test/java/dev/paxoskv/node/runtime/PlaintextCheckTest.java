@@ -1,17 +1,28 @@
 package dev.paxoskv.node.runtime;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.paxos.formation.Invitation;
+import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.storage.StorageEngines;
+import dev.paxoskv.node.storage.StorageOptions;
+import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.transport.PeerChannels;
+import dev.paxoskv.node.transport.formation.PeerIdentify;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PlaintextCheckTest {
     private static final Map<String, String> PUBLIC =
@@ -47,6 +58,25 @@ class PlaintextCheckTest {
     void acceptsUpgradedMemberOfPublicCluster() {
         assertThatCode(() -> PlaintextCheck.check(config(PUBLIC), member("kv.example.org")))
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void invitedMemberKeepsItsDataUnlessItCouldStartAsANewNode(@TempDir Path directory) {
+        Map<String, String> settings = new HashMap<>(PUBLIC);
+        settings.put("paxoskv.data", directory.toString());
+        StorageEngines.named(config(settings).engine())
+                .open(directory, StorageOptions.defaults())
+                .close();
+        Invitation invitation = new Invitation(new ClusterId(1), "localhost:1");
+        try (PeerChannels channels = new PeerChannels(NodeTls.OFF)) {
+            PeerIdentify identify = new PeerIdentify(channels);
+            assertThatExceptionOfType(ConfigException.class)
+                    .isThrownBy(() -> new Rejoin(config(settings), identify).accept(invitation));
+
+            settings.put("paxoskv.insecure", "true");
+            assertThat(new Rejoin(config(settings), identify).accept(invitation))
+                    .hasFileName("before-recovery-1");
+        }
     }
 
     @Test

@@ -4,22 +4,31 @@ import static dev.paxoskv.node.transport.PeerTransportTest.OPTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.formation.MemberLocations.Origin;
 import dev.paxoskv.node.paxos.message.Message;
+import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.ContentComparison.Hash;
 import dev.paxoskv.node.paxos.standing.ContentRounds.Round;
 import dev.paxoskv.node.paxos.standing.Digest;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Exclusion.Cause;
 import dev.paxoskv.node.paxos.standing.Verdict;
+import dev.paxoskv.node.transport.formation.ClusterDiscovery;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +43,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 @Tag("ci")
 class CopiesTest {
+    /** No handshake or probe times out during a test. */
+    private static final TransportOptions PATIENT = new TransportOptions(
+            OPTIONS.maxFrameBytes(),
+            OPTIONS.frameBytes(),
+            OPTIONS.queueBytes(),
+            OPTIONS.queueMessages(),
+            OPTIONS.minBackoff(),
+            OPTIONS.maxBackoff(),
+            Duration.ofHours(1),
+            OPTIONS.probeInterval(),
+            Duration.ofHours(1),
+            OPTIONS.keepOut(),
+            OPTIONS.farewell());
+
     private final List<TestNode> nodes = new ArrayList<>();
     private final TestNode peer = node(1);
     private final TestNode member = node(2);
@@ -185,6 +208,77 @@ class CopiesTest {
 
         peer.endpoint.serveIdentity(_ -> peer.introduction(new Membership(genesis, configuration(3, member, peer))));
         awaitExclusion(member, Cause.ROLLED_BACK);
+    }
+
+    @Test
+    void aReplacedMemberExchangesNoMessagesWhileTheNewClusterExists() throws InterruptedException {
+        TestNode recovered = node(3);
+        Configuration old = configuration(1, peer, member, recovered);
+        connect();
+        member.transport().members(old, old);
+        ClusterDiscovery discovery = member.discovery(Membership.of(new Genesis(TestNode.CLUSTER, 8, old)));
+        Introduction founder =
+                recovered.introduction(Membership.of(new Genesis(new ClusterId(9), 8, configuration(2, recovered))));
+        recovered.endpoint.serveIdentity(_ -> founder.running(true, TestNode.CLUSTER));
+        askUntil(discovery, recovered, true);
+        assertThat(member.standing.separationFrom(peer.self.member())).isPresent();
+        peer.events.awaitDisconnected("has stopped voting");
+
+        recovered.endpoint.serveIdentity(
+                _ -> new Introduction(new MemberId(4), "n3", 1, founder.list(), null, MemberId.NONE));
+        askUntil(discovery, recovered, false);
+        exchange(peer, member);
+    }
+
+    private void askUntil(ClusterDiscovery discovery, TestNode asked, boolean isOut) {
+        Await.until("an answer", TestNode.PATIENCE, () -> {
+            discovery.ask(asked.address(), (_, _) -> {});
+            discovery.settled(asked.address()).join();
+            return member.exclusion().isPresent() == isOut;
+        });
+    }
+
+    @Test
+    void aNewProcessSendsNothingWhileItAsksAnotherCluster() throws InterruptedException {
+        TestNode recovered = new TestNode(new ClusterId(9), 3, OPTIONS);
+        nodes.add(recovered);
+        recovered.start();
+        CompletableFuture<Void> inquiry = new CompletableFuture<>();
+        try (TestNode old = new TestNode(2, PATIENT)) {
+            old.endpoint.reportForeignCallers(new PeerEndpoint.Inquiry() {
+                @Override
+                public void ask(String address, BiConsumer<Introduction, Introduction> answered) {}
+
+                @Override
+                public CompletableFuture<Void> settled(String address) {
+                    return inquiry;
+                }
+            });
+            old.start(peer.peer(), recovered.peer());
+            old.events.awaitDisconnected("belongs to cluster");
+            peer.start(old.peer());
+            Await.until(
+                    "a stream",
+                    TestNode.PATIENCE,
+                    () -> old.transport().isConnectedFor(peer.self.member(), StartBarrier.GRACE));
+
+            old.send(peer, new Message.ElectionRequest(1));
+            peer.reportedSpace.clear();
+            Await.until("later probes", TestNode.PATIENCE, () -> peer.reportedSpace.size() > 2);
+            assertThat(peer.batches).isEmpty();
+            inquiry.complete(null);
+            assertThat(peer.batch()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aSilentPeerDoesNotHoldAStartUntilItsTimeout() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+                TestNode started = new TestNode(2, PATIENT)) {
+            peer.start(started.peer());
+            started.start(peer.peer(), new Peer(new MemberId(3), "n3", "127.0.0.1:" + silent.getLocalPort()));
+            exchange(peer, started);
+        }
     }
 
     @Test

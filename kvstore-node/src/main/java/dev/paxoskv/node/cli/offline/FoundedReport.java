@@ -74,7 +74,8 @@ final class FoundedReport {
         return invited.isEmpty()
                 ? "Start a node on it. Then add other nodes with empty data directories: 'paxoskv member add'."
                 : "Start a node on it. When it serves, start the nodes at " + String.join(", ", invited)
-                        + " as before, and once more if they exit. They set their old data aside, and join.";
+                        + " as before, one at a time, and once more if they exit."
+                        + " They set their old data aside, and join.";
     }
 
     private static String text(Origin origin) {

@@ -227,7 +227,10 @@ public final class RecoverCommand implements Callable<Integer> {
                         : "\nThis node does not stop a majority of the old members. Unless it is a copy, keep them off")
                 + ", and take their addresses from all clients: together they could still serve the old data.";
         String text = describe(recovery.survivor()) + "\n" + FoundedReport.text(recovery.founded())
-                + (keepsMembers ? "" : warning)
+                + (keepsMembers
+                        ? "\nKeep the other nodes off until this one serves and they can reach it: together they"
+                                + " could still serve the old data, and take writes that the new cluster never gets."
+                        : warning)
                 + recovery.kept()
                         .map(kept -> "\nThe old data is kept in " + kept)
                         .orElse("");

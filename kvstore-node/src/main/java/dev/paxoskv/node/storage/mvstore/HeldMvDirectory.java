@@ -154,16 +154,21 @@ final class HeldMvDirectory implements HeldDirectory {
     }
 
     private Optional<Path> lastRetired() {
-        int last = retiredBefore();
+        long last = retiredBefore();
         return last == 0 ? Optional.empty() : Optional.of(directory.resolve(RETIRED + last));
     }
 
-    private int retiredBefore() {
-        int last = 0;
-        while (exists(RETIRED + (last + 1))) {
-            last++;
-        }
-        return last;
+    /** The highest number in use. An administrator may have deleted lower ones. */
+    private long retiredBefore() {
+        return attempt("inspect", () -> {
+            try (Stream<Path> entries = Files.list(directory)) {
+                return entries.map(entry -> entry.getFileName().toString())
+                        .filter(name -> name.matches(RETIRED + "[1-9][0-9]{0,17}"))
+                        .mapToLong(name -> Long.parseLong(name.substring(RETIRED.length())))
+                        .max()
+                        .orElse(0);
+            }
+        });
     }
 
     private boolean exists(String name) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +38,7 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
     private final FormationPlan plan;
     private final Supplier<Introduction> self;
     private final SharedStanding standing;
-    private final Set<String> inquiries = ConcurrentHashMap.newKeySet();
+    private final Map<String, CompletableFuture<Void>> inquiries = new ConcurrentHashMap<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile Consumer<String> invitations = _ -> {};
 
@@ -64,7 +65,7 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
 
     /** A lone member needs no other node to serve, so it first waits for the answers of those in its settings. */
     public void askBeforeServing() {
-        if (OtherClusters.isLone(plan, own())) {
+        if (OtherClusters.isLone(plan, self.get())) {
             askAll(_ -> {}).join();
         }
     }
@@ -81,7 +82,7 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
         while (!stopped.await(interval.toNanos(), TimeUnit.NANOSECONDS)) {
             standing.report(now -> now.others().nextRound());
             boolean givesWay = standing.get(now -> !now.others().addresses().isEmpty());
-            if (givesWay || lost.getAsBoolean() || OtherClusters.isLone(plan, own())) {
+            if (givesWay || lost.getAsBoolean() || OtherClusters.isLone(plan, self.get())) {
                 var _ = askAll(hints);
             }
         }
@@ -112,9 +113,18 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
 
     @Override
     public void ask(String address, BiConsumer<Introduction, Introduction> answered) {
-        if (inquiries.size() < MAX_INQUIRIES && inquiries.add(address)) {
-            var _ = question(address, answered).whenComplete((_, _) -> inquiries.remove(address));
+        CompletableFuture<Void> open = new CompletableFuture<>();
+        if (inquiries.size() < MAX_INQUIRIES && inquiries.putIfAbsent(address, open) == null) {
+            var _ = question(address, answered).whenComplete((_, _) -> {
+                inquiries.remove(address, open);
+                open.complete(null);
+            });
         }
+    }
+
+    @Override
+    public CompletableFuture<Void> settled(String address) {
+        return inquiries.getOrDefault(address, CompletableFuture.completedFuture(null));
     }
 
     /** Completes within the timeout, also without an answer. */

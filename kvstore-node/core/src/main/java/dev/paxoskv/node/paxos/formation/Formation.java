@@ -59,8 +59,8 @@ public final class Formation {
     /** The peer address of a member of an existing cluster that has called this node. */
     private @Nullable String caller;
 
-    /** The cluster that this node has left for an {@link Invitation}. */
-    private @Nullable ClusterId left;
+    /** The cluster whose {@link Invitation} this node has accepted. */
+    private @Nullable ClusterId inviter;
 
     private MemberId pledgedTo = MemberId.NONE;
 
@@ -107,14 +107,18 @@ public final class Formation {
         List<Question> questions = new ArrayList<>();
         if (membership == null && storing == null) {
             Set<String> asked = new HashSet<>(List.of(plan.own().peer()));
-            for (ListedPeer peer : plan.list().peers()) {
-                ask(peer.label(), peer.peer(), asked, questions);
+            if (inviter == null) {
+                for (ListedPeer peer : plan.list().peers()) {
+                    ask(peer.label(), peer.peer(), asked, questions);
+                }
+                plan.seeds().forEach(seed -> ask(0, seed, asked, questions));
             }
-            plan.seeds().forEach(seed -> ask(0, seed, asked, questions));
             if (caller != null) {
                 ask(0, caller, asked, questions);
             }
-            joining.addresses().forEach(address -> ask(0, address, asked, questions));
+            joining.members().stream()
+                    .filter(member -> inviter == null || member.isStarted())
+                    .forEach(member -> ask(0, member.peerAddress(), asked, questions));
             newestHandled.keySet().retainAll(asked);
         }
         return questions;
@@ -145,7 +149,7 @@ public final class Formation {
             answers.put(question.label(), answer);
         }
         if (answer.membership() != null
-                && !answer.membership().genesis().cluster().equals(left)) {
+                && (inviter == null || answer.membership().genesis().cluster().equals(inviter))) {
             joining.heard(answer.membership());
         }
         return joining.home().map(this::decide);
@@ -156,18 +160,18 @@ public final class Formation {
      * cluster. A founder whose list has only itself cannot learn in another way that it has lost its disk.
      */
     public void calledBy(String peerAddress) {
-        if (left == null) {
+        if (inviter == null) {
             caller = peerAddress;
         }
     }
 
     /**
-     * This node has set its data aside for an invitation. Whatever its settings say, it asks the recovered node, and helps to
-     * found no cluster. It ignores the old members, which would take it for one that has lost its disk.
+     * This node has set its data aside for an invitation. Whatever its settings say, it helps to found no cluster, and asks
+     * and joins only the one that has invited it. A second recovered cluster would take a question for a claim.
      */
     public void accepted(Invitation invitation) {
         caller = invitation.address();
-        left = invitation.replaced();
+        inviter = invitation.cluster();
     }
 
     /** The member id to store with the genesis. */
@@ -285,7 +289,7 @@ public final class Formation {
 
     private boolean isMyCoordinator(Introduction asker) {
         return plan.mode() == Mode.STATIC
-                && left == null
+                && inviter == null
                 && !plan.isCoordinator()
                 && asker.label() == plan.list().lowestLabel()
                 && asker.membership() == null

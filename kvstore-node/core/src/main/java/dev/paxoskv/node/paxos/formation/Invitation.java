@@ -5,7 +5,7 @@ import dev.paxoskv.node.paxos.model.ClusterId;
 /**
  * A recovered cluster has reserved a place for a member of the cluster that it replaces (protocol, "Invitations").
  *
- * @param replaced the old cluster
+ * @param cluster the recovered cluster
  * @param address the peer address of the recovered node
  */
-public record Invitation(ClusterId replaced, String address) {}
+public record Invitation(ClusterId cluster, String address) {}

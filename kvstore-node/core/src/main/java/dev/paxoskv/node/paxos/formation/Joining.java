@@ -7,7 +7,6 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,13 +55,11 @@ final class Joining {
         return met.keySet().stream().findFirst().map(Genesis::cluster);
     }
 
-    /** The peer addresses of all members of the clusters. */
-    List<String> addresses() {
-        List<String> addresses = new ArrayList<>();
-        for (Membership each : met.values()) {
-            each.latest().members().forEach(member -> addresses.add(member.peerAddress()));
-        }
-        return addresses;
+    /** All members of the clusters. */
+    List<Member> members() {
+        return met.values().stream()
+                .flatMap(each -> each.latest().members().stream())
+                .toList();
     }
 
     /** The cluster that this member belongs to, if one has added it. */

@@ -32,7 +32,8 @@ public final class Advice {
         String word = directory.matches("[\\w/.-]+") ? directory : "'" + directory.replace("'", "'\\''") + "'";
         return "if all disks were restored from snapshots and no member serves, stop the member that reports no rollback"
                 + " (of several, the one with the highest log index in 'paxoskv recover --dry-run'). Run this command on"
-                + " that one only, with its data directory, and then start all nodes as before: paxoskv recover --data-dir "
+                + " that one only, with its data directory, start it first, and when it serves, the others one"
+                + " at a time: paxoskv recover --data-dir "
                 + word + " --acknowledge-data-loss " + cluster + " --keep-members";
     }
 
@@ -44,6 +45,12 @@ public final class Advice {
                 + " Otherwise, if the other members serve, run 'paxoskv member remove " + member + "', stop the node, "
                 + REJOIN
                 + ". If a majority has lost its files, restore the snapshot with the highest revision";
+    }
+
+    /** Tells the other members why a replaced one rejects them. */
+    public static String withholdsVotes(MemberId member) {
+        return "member " + member
+                + " has stopped voting, because another cluster has taken the place of this one. Its log names that cluster";
     }
 
     /** Explains a removal, on either side. */

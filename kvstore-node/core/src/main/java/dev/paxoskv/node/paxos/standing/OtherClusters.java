@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -110,10 +111,20 @@ public final class OtherClusters {
                 .toList();
     }
 
-    /** Whether a cluster may exist by mistake. One that has had a second member is intended, and so is a managed one. */
-    public static boolean isLone(FormationPlan plan, Membership own) {
+    /**
+     * Whether a node is the first member of a cluster that may exist by mistake. One that has had a second member is intended,
+     * and so is a managed one. An invited voter counts only when it votes, because two clusters can accept one node's claim.
+     */
+    public static boolean isLone(FormationPlan plan, Introduction self) {
+        Membership own = Objects.requireNonNull(self.membership());
+        List<MemberId> expected = own.latest().members().stream()
+                .filter(member -> !member.isStarted() || member.awaitsPromotion())
+                .map(Member::id)
+                .filter(id -> own.genesis().configuration().member(id).isPresent())
+                .toList();
         return plan.mode() != FormationPlan.Mode.MANAGED
-                && own.latest().members().size() - own.invited().size() == 1
+                && own.latest().members().size() - expected.size() == 1
+                && !expected.contains(self.member())
                 && own.latest().removed().isEmpty();
     }
 
@@ -138,7 +149,7 @@ public final class OtherClusters {
         if (theirs != null
                 && theirs.genesis().equals(own.genesis())
                 && own.latest().member(answer.member()).isPresent()
-                && !isLone(plan, own)) {
+                && !isLone(plan, self)) {
             // an old directory that returns does not take back what an administrator has declared
             claims.replaceAll(claim -> claim.rival().isProvisional() ? claim.without(address) : claim);
         } else if (theirs == null
@@ -166,7 +177,7 @@ public final class OtherClusters {
         Optional<Rival> known = earlier.map(Claim::rival);
         List<MemberId> witnesses =
                 meeting.withAnswering(earlier.map(Claim::witnesses).orElse(List.of()));
-        boolean isLone = isLone(meeting.plan(), meeting.own());
+        boolean isLone = isLone(meeting.plan(), meeting.self());
         // no answer refutes a proof: only a first member knows which cluster it replaces, and to remove a member
         // that has lost its disk must not put the empty store at its address into service
         Optional<Rival> found = known.filter(rival -> !rival.isProvisional())
@@ -232,6 +243,11 @@ public final class OtherClusters {
         if (withoutClaim.size() > MAX_RIVALS) {
             withoutClaim.removeFirst();
         }
+    }
+
+    boolean hasProof() {
+        return !claims.isEmpty()
+                && claims.stream().anyMatch(claim -> !claim.rival().isProvisional());
     }
 
     Optional<String> reason() {

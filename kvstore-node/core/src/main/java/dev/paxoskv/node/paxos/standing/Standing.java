@@ -208,6 +208,14 @@ public final class Standing {
                 && new Meeting(plan, own, Objects.requireNonNull(own.membership()), address, answer, theirs).invites();
     }
 
+    /** Whether this node has proof that its cluster must give way, and members that could serve with its votes. */
+    public boolean isReplaced() {
+        return others.hasProof()
+                && configurations.stream()
+                        .flatMap(each -> each.members().stream())
+                        .anyMatch(member -> member.isStarted() && !member.id().equals(self));
+    }
+
     /** Whether this node reaches no other member that it needs, and that could tell it of a rollback. */
     public boolean isOnItsOwn() {
         return accepting.isEmpty() || isOnlyVoter();

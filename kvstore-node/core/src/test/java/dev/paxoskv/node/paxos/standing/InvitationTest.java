@@ -83,14 +83,36 @@ class InvitationTest {
     }
 
     @Test
-    void aSecondRecoveryGivesWayUntilAMemberHasJoinedIt() {
+    void aSecondRecoveryGivesWayUntilItHasASecondVoter() {
         Membership second = recovered(2, 1, 3);
         standing = new Standing(new MemberId(12), Standing.State.replacing(OLD), 1, 0);
         standing.configured(List.of(second.latest()));
         standing.answered(plan(Mode.STATIC, 2), answer(2, second).running(false, OLD), "h1:1", answer(1, RECOVERED));
         assertThat(standing.verdict().isOutFor(Exclusion.Cause.SECOND_CLUSTER)).isTrue();
-        assertThat(OtherClusters.isLone(plan(Mode.STATIC, 2), after(second, claim(3))))
+        Membership claimed = after(second, claim(3));
+        assertThat(isLone(2, claimed)).isTrue();
+        assertThat(isLone(3, claimed)).as("the learner").isFalse();
+        assertThat(isLone(2, after(claimed, new Change.Promote(new MemberId(13)))))
                 .isFalse();
+    }
+
+    @Test
+    void anEmptiedNodeAsksAndJoinsOnlyItsInviter() {
+        PeerList all = new PeerList(IntStream.of(1, 2, 3)
+                .mapToObj(host -> new ListedPeer(host, peer(host), ":2", ":3"))
+                .toList());
+        Formation invited = new Formation(
+                new MemberId(23), new FormationPlan(Mode.STATIC, "n3", 3, all, List.of(), 8), new ClusterId(5));
+        invited.accepted(new Invitation(RECOVERED.genesis().cluster(), "h1:1"));
+
+        assertThat(invited.answered(invited.ask().getFirst(), answer(1, RECOVERED)))
+                .isEmpty();
+        assertThat(invited.ask()).extracting(Formation.Question::address).containsExactly("h1:1");
+        assertThat(invited.answered(invited.ask().getFirst(), answer(2, after(recovered(2, 1, 3), claim(3)))))
+                .isEmpty();
+        assertThat(invited.answered(invited.ask().getFirst(), answer(1, after(RECOVERED, claim(2)))))
+                .isEmpty();
+        assertThat(invited.ask()).extracting(Formation.Question::address).containsExactly("h1:1", "h2:1");
     }
 
     @Test
@@ -100,7 +122,7 @@ class InvitationTest {
                 .isPresent();
 
         Formation invited = new Formation(directory, plan(Mode.STATIC, 2), new ClusterId(5));
-        invited.accepted(new Invitation(OLD, "h1:1"));
+        invited.accepted(new Invitation(RECOVERED.genesis().cluster(), "h1:1"));
         invited.calledBy("h3:1");
         assertThat(invited.conclude()).isEmpty();
         assertThat(invited.ask()).extracting(Formation.Question::address).containsExactly("h1:1");
@@ -108,6 +130,12 @@ class InvitationTest {
         assertThat(invited.status().phase()).isEqualTo(FormationStatus.Phase.WAITING);
         assertThat(invited.answered(invited.ask().getFirst(), answer(1, after(RECOVERED, claim(2)))))
                 .contains(RECOVERED.genesis());
+    }
+
+    private static boolean isLone(int host, Membership cluster) {
+        FormationPlan plan = plan(Mode.STATIC, host);
+        return OtherClusters.isLone(
+                plan, Formation.formed(new MemberId(10L + host), plan, cluster).introduction());
     }
 
     private boolean isInvitedBy(Introduction answer) {

@@ -130,6 +130,22 @@ class StandingTest {
     }
 
     @Test
+    void onlyProofAgainstSeveralMembersStopsTheVotes() {
+        Node old = new Node(2, 2, OLD);
+        assertThat(old.ask(lone(1, 2).serving())).isPresent();
+        assertThat(old.member.standing.isReplaced()).as("a provisional claim").isFalse();
+        assertThat(old.ask(lone(1, 2).replacingOld())).isPresent();
+        old.member.restart();
+        assertThat(old.member.standing.isReplaced()).isTrue();
+        old.member.readmit();
+        assertThat(old.member.standing.isReplaced()).isFalse();
+
+        Node restored = lone(2, 2, 1, 3);
+        assertThat(restored.ask(lone(1, 2, 2, 3).serving())).isPresent();
+        assertThat(restored.member.standing.isReplaced()).isFalse();
+    }
+
+    @Test
     void aRemovalCountsAtOnceButIsFinalOnlyWhenSettled() {
         TestMember member = new TestMember(1, voters(3));
         member.standing.configured(List.of(voters(3), voters(3).after(new Change.Remove(member.id))));
