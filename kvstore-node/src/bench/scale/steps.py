@@ -259,7 +259,14 @@ class PaxosKvSteps(Steps):
             what, name, expected = "disk", USED_BYTES, size
         else:
             return "too little data to see the freed space"
-        self.wait_for_metric(node, name, lambda now: before[name] - now >= 0.7 * expected)
+        with self.system.clients.client(0) as client:
+
+            def is_freed(now: float) -> bool:
+                # A snapshot for a member delays compactions by a minute. The writers' history would hide the gain then.
+                client.compact(client.revision())
+                return before[name] - now >= 0.7 * expected
+
+            self.wait_for_metric(node, name, is_freed)
         return f"{what} from {mib(before[name])} to {mib(self.system.metrics(node)[name])} MiB"
 
 
