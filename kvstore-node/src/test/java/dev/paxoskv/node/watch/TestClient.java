@@ -14,6 +14,7 @@ final class TestClient {
     private final WatchOutbox<String> outbox;
     private WatchRequest request = WatchRequest.ofKey(new byte[1], 1);
     private boolean reading = true;
+    private int receivedAtEviction = -1;
 
     TestClient(Watches watches) {
         this.watches = watches;
@@ -29,8 +30,16 @@ final class TestClient {
         return request;
     }
 
+    /** Evicts once between two deliveries, because a stream that gets none ends. Only one thread may evict. */
     void evict() {
-        outbox.evict();
+        int delivered = received.size();
+        long before = watches.evictions();
+        if (delivered != receivedAtEviction) {
+            outbox.evict();
+        }
+        if (watches.evictions() > before) {
+            receivedAtEviction = delivered;
+        }
     }
 
     boolean hasUnreadEvents() {
