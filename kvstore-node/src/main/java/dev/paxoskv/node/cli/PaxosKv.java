@@ -11,7 +11,9 @@ import dev.paxoskv.node.cli.common.TerminalStream;
 import dev.paxoskv.node.cli.usage.CommandWords;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.cli.usage.UsageErrors;
+import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.executable.NativeLauncher;
+import dev.paxoskv.node.follow.FollowException;
 import dev.paxoskv.node.memory.Build;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -161,6 +163,8 @@ public final class PaxosKv {
             Exception reason = switch (problem) {
                 case PaxosKvException error -> CommandFailure.of(error);
                 case LocationException unusable -> CommandFailure.of(unusable);
+                case FollowException error -> CommandFailure.of(error);
+                case StoreFailure call -> CommandFailure.of(FollowException.of(call));
                 default -> problem;
             };
             if (reason instanceof CommandFailure failure) {

@@ -1,4 +1,7 @@
-/** Reads times and sizes as people type them, and describes failed input and output. What could be misread is rejected. */
+/**
+ * Reads times and sizes as people type them, describes failed input and output, and escapes text for terminals. What could
+ * be misread is rejected.
+ */
 @NullMarked
 package dev.paxoskv.node.input;
 

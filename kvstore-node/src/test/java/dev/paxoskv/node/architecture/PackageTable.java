@@ -53,6 +53,9 @@ final class PackageTable {
             entry("archive.s3", Set.of("archive", "tls")),
             entry("archive.encryption", Set.of("input")),
             entry("archive.location", Set.of("archive", "archive.s3", "archive.encryption", "storage", "snapshot")),
+            entry("etcdclient", Set.of("input", "network", "tls")),
+            // a client of two stores: copies an etcd, compares, and cuts over
+            entry("follow", Set.of("etcdclient", "input", "memory", "network", "scope", "statemachine")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
@@ -65,7 +68,7 @@ final class PackageTable {
             entry("executable", Set.of("memory")),
             entry("tls", Set.of("network", "scope")),
             entry("network", Set.of("scope")),
-            entry("scope", Set.of()),
+            entry("scope", Set.of("input")),
             entry("packed", Set.of()),
             entry(
                     "transport",
@@ -260,18 +263,21 @@ final class PackageTable {
                             "config",
                             "tls",
                             "network",
-                            "runtime")));
+                            "runtime",
+                            "etcdclient",
+                            "follow",
+                            "scope")));
 
     /** Libraries that only some packages may use, by package prefix. The longest prefix counts. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
             entry("com.exceptionfactory.jagged.", Set.of("archive.encryption")),
             entry("software.amazon.", Set.of("archive.s3")),
-            // the server shares records and rules with the client, but only commands send requests
-            entry("dev.paxoskv.client.", Set.of("cli")),
-            entry("dev.paxoskv.client.model.", Set.of("api.rest", "insight", "cli")),
+            // the server shares records and rules with the client, but only client processes send requests
+            entry("dev.paxoskv.client.", Set.of("cli", "etcdclient", "follow")),
+            entry("dev.paxoskv.client.model.", Set.of("api.rest", "insight", "cli", "input")),
             entry(
                     "dev.paxoskv.client.internal.wire.",
-                    Set.of("api.etcd", "api.probes", "api.rest", "insight", "service", "runtime", "cli")),
+                    Set.of("api.etcd", "api.probes", "api.rest", "insight", "service", "runtime", "cli", "follow")),
             entry(
                     "dev.paxoskv.client.internal.input.",
                     Set.of(
@@ -288,9 +294,24 @@ final class PackageTable {
             entry("dev.paxoskv.client.internal.tls.", Set.of("service.auth", "config", "tls", "transport", "cli")),
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),
-            entry("com.google.protobuf.", Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd", "port")),
-            entry("io.grpc.", Set.of("network", "tls", "transport", "api.etcd", "cli", "port", "admission")),
-            entry("dev.paxoskv.etcd.", Set.of("codec", "api.etcd", "cli", "snapshot.etcd", "port")),
+            entry(
+                    "com.google.protobuf.",
+                    Set.of("codec", "transport", "api.etcd", "cli", "snapshot.etcd", "port", "etcdclient", "follow")),
+            entry(
+                    "io.grpc.",
+                    Set.of(
+                            "network",
+                            "tls",
+                            "transport",
+                            "api.etcd",
+                            "cli",
+                            "port",
+                            "admission",
+                            "etcdclient",
+                            "follow")),
+            entry(
+                    "dev.paxoskv.etcd.",
+                    Set.of("codec", "api.etcd", "cli", "snapshot.etcd", "port", "etcdclient", "follow")),
             entry("io.quarkus.", Set.of("config", "runtime", "network", "api.rest", "cli", "port")),
             entry("jakarta.", Set.of("runtime", "network", "service.metrics", "api.rest", "port")),
             entry("org.graalvm.", Set.of("executable")),

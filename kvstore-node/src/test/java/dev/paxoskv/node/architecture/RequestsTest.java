@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The Java client, the commands and the operator take their requests from the client's classes {@code *Calls}. */
 class RequestsTest {
     private static final List<String> SENDERS = List.of(
-            "clients/java/src/main/java", "src/main/java/dev/paxoskv/node/cli", "../kvstore-operator/src/main/java");
+            "clients/java/src/main/java",
+            "src/main/java/dev/paxoskv/node/cli",
+            "src/main/java/dev/paxoskv/node/follow",
+            "../kvstore-operator/src/main/java");
 
     /** A method, a route or a parameter. Callers add only the size and the cursor of a page. */
     private static final Pattern DEFINITION = Pattern.compile("\\bCall(\\.|::)(get|write)\\b|new Call\\(|\"/api/v1/"

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.Archiver;
-import dev.paxoskv.node.cli.common.RepeatedTasks;
+import dev.paxoskv.node.scope.RepeatedTasks;
 import java.io.PrintStream;
 
 /** The tasks of an archiver. A damaged file counts as a failure. */

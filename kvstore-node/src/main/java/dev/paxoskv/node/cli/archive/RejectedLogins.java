@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.archive;
 
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.s3.Bucket;
-import dev.paxoskv.node.cli.common.RepeatedTasks;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.scope.RepeatedTasks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.LongSupplier;

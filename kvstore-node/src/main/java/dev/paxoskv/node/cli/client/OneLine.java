@@ -1,8 +1,7 @@
 package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.client.model.Bytes;
-import dev.paxoskv.node.cli.common.Visible;
-import java.util.Base64;
+import dev.paxoskv.node.input.Visible;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,17 +12,15 @@ public final class OneLine {
     private OneLine() {}
 
     public static String of(byte[] bytes) {
-        return of(Bytes.of(bytes));
+        return Visible.stored(bytes);
     }
 
     public static String of(Bytes bytes) {
-        return bytes.isText()
-                ? of(bytes.text())
-                : "\\base64:" + Base64.getEncoder().encodeToString(bytes.toByteArray());
+        return of(bytes.toByteArray());
     }
 
     public static String of(String text) {
-        return Visible.line(text.replace("\\", "\\\\"));
+        return Visible.stored(text);
     }
 
     /** Returns the revision of the last write, the version and the lease of a key, each after a tab. A deletion has no version. */

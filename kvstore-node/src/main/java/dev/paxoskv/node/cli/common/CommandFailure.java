@@ -6,6 +6,7 @@ import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
 import dev.paxoskv.node.archive.LocationException;
+import dev.paxoskv.node.follow.FollowException;
 
 /** Ends a command with an exit code and a message that says what failed and what to do. */
 public final class CommandFailure extends RuntimeException {
@@ -26,6 +27,17 @@ public final class CommandFailure extends RuntimeException {
     public static CommandFailure of(LocationException unusable) {
         return new CommandFailure(
                 unusable.isOfSetting() ? ExitCode.USAGE : ExitCode.ERROR, String.valueOf(unusable.getMessage()));
+    }
+
+    /** Returns the failure of a follower, a comparison or a cut-over. */
+    public static CommandFailure of(FollowException error) {
+        int exitCode = switch (error.kind()) {
+            case INVALID -> ExitCode.USAGE;
+            case CONFLICT -> ExitCode.CONFLICT;
+            case UNAVAILABLE -> ExitCode.UNAVAILABLE;
+            case FAILED -> ExitCode.ERROR;
+        };
+        return new CommandFailure(exitCode, String.valueOf(error.getMessage()));
     }
 
     private static int exitCodeOf(PaxosKvException error) {

@@ -1,15 +1,15 @@
 package dev.paxoskv.node.cli.compare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
-import dev.paxoskv.node.cli.compare.KeyComparison.Pace;
-import dev.paxoskv.node.cli.compare.KeyComparison.Pages;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.follow.KeyComparison;
+import dev.paxoskv.node.follow.StoreComparison;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,42 +49,24 @@ public final class CompareCommand extends ClientCommand {
             throw new CommandFailure(ExitCode.USAGE, "--at must be a revision of at least 1, got " + at);
         }
         try (Store source = sourceOptions.connect(console, endpoints.timeout());
-                Store target = Store.of(endpoints)) {
-            return compare(source, target);
-        } catch (StoreFailure failure) {
-            throw failure.asCommandFailure();
+                Store target = Stores.of(endpoints)) {
+            StoreComparison result = StoreComparison.of(source, target, at);
+            print(result);
+            return result.differences().isEmpty() ? ExitCode.OK : ExitCode.CONFLICT;
         }
     }
 
-    private int compare(Store source, Store target) throws InterruptedException {
-        ResponseHeader theirs = source.header();
-        ResponseHeader ours = target.header();
-        if (theirs.getClusterId() == ours.getClusterId()) {
-            throw new CommandFailure(
-                    ExitCode.ERROR,
-                    "--source and --endpoints reach the same cluster; give the addresses of members, not of a proxy");
+    private void print(StoreComparison result) {
+        KeyComparison.Result keys = result.keys();
+        if (keys == null) {
+            print(result.revision(), 0, result.differences(), "one store has compacted the keys");
+        } else {
+            print(
+                    result.revision(),
+                    keys.keys(),
+                    result.differences(),
+                    keys.isEqual() ? "the keys are equal" : "the keys differ");
         }
-        long common = Math.min(theirs.getRevision(), ours.getRevision());
-        long revision = at == null ? common : Math.min(at, common);
-        Mismatches found = new Mismatches();
-        if (at == null ? theirs.getRevision() != ours.getRevision() : at > common) {
-            found.add("revision: " + Mismatches.both(theirs.getRevision(), ours.getRevision()));
-        }
-        if (at == null) { // before the keys, during which leases may expire
-            Unversioned.read(source).compareWith(Unversioned.read(target), found);
-        }
-        List<String> differences = new ArrayList<>(found.lines());
-        try {
-            KeyComparison.Result keys = KeyComparison.run(Pages.of(source), Pages.of(target), revision, Pace.NONE);
-            differences.addAll(keys.differences());
-            print(revision, keys.keys(), differences, keys.isEqual() ? "the keys are equal" : "the keys differ");
-        } catch (StoreFailure failure) {
-            if (!failure.isCompacted() || differences.isEmpty()) {
-                throw failure;
-            }
-            print(revision, 0, differences, "one store has compacted the keys");
-        }
-        return differences.isEmpty() ? ExitCode.OK : ExitCode.CONFLICT;
     }
 
     private void print(long revision, long keys, List<String> differences, String ofKeys) {

@@ -10,6 +10,8 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.PasswordPrompt;
 import dev.paxoskv.node.cli.common.TextInput;
 import dev.paxoskv.node.cli.login.PasswordFile;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.etcdclient.StoreAccess;
 import dev.paxoskv.node.tls.ClientTls;
 import java.net.URI;
 import java.nio.file.Path;
@@ -58,7 +60,8 @@ public final class SourceOptions {
 
     /** Checks the options, and asks for a missing password. The first call to a member opens its connection. */
     public Store connect(Console console, Duration timeout) {
-        return new Store(addresses(), new StoreAccess("--source-", this::tls, login(console), null, timeout));
+        return Stores.open(
+                addresses(), new StoreAccess("--source-", Stores.tls(this::tls), login(console), null, timeout));
     }
 
     private List<URI> addresses() {

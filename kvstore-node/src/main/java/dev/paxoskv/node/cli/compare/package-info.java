@@ -1,4 +1,4 @@
-/** Connects to two stores over etcd's API, and compares them. */
+/** {@code paxoskv compare}, and the options that connect a command to two stores. */
 @NullMarked
 package dev.paxoskv.node.cli.compare;
 

@@ -3,7 +3,13 @@ package dev.paxoskv.node.cli.follow;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.compare.SourceOptions;
-import dev.paxoskv.node.cli.compare.Store;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.follow.Cutover;
+import dev.paxoskv.node.follow.FirstContact;
+import dev.paxoskv.node.follow.Obstacles;
+import dev.paxoskv.node.follow.Source;
+import dev.paxoskv.node.follow.Stage;
+import dev.paxoskv.node.follow.Target;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -5,8 +5,16 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.compare.SourceOptions;
-import dev.paxoskv.node.cli.compare.Store;
 import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.follow.Cutover;
+import dev.paxoskv.node.follow.CutoverSteps;
+import dev.paxoskv.node.follow.FirstContact;
+import dev.paxoskv.node.follow.Obstacles;
+import dev.paxoskv.node.follow.Source;
+import dev.paxoskv.node.follow.Stage;
+import dev.paxoskv.node.follow.SwitchScript;
+import dev.paxoskv.node.follow.Target;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
@@ -96,7 +104,7 @@ final class FollowCutoverCommand extends TargetCommand {
             return printLive(stage);
         }
         if (!stage.isFollowing()) {
-            throw new CommandFailure(ExitCode.CONFLICT, FollowStatusCommand.unfinished(stage));
+            throw new CommandFailure(ExitCode.CONFLICT, Obstacles.unfinished(stage));
         }
         steps.check(stage);
         console.out().println("ready for the cut-over; etcd was not changed");

@@ -1,6 +1,8 @@
 package dev.paxoskv.node.cli.follow;
 
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.follow.Cutover;
+import dev.paxoskv.node.follow.Target;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv follow promote}: the last step of a cut-over. It works without etcd, which the switch may have stopped. */

@@ -3,11 +3,17 @@ package dev.paxoskv.node.cli.follow;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.common.RepeatedTasks;
 import dev.paxoskv.node.cli.compare.SourceOptions;
-import dev.paxoskv.node.cli.compare.Store;
-import dev.paxoskv.node.cli.compare.StoreFailure;
 import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.follow.FirstContact;
+import dev.paxoskv.node.follow.Follower;
+import dev.paxoskv.node.follow.Obstacles;
+import dev.paxoskv.node.follow.RevisionCopy;
+import dev.paxoskv.node.follow.Source;
+import dev.paxoskv.node.follow.Stage;
+import dev.paxoskv.node.follow.Target;
+import dev.paxoskv.node.scope.RepeatedTasks;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,8 +32,6 @@ import picocli.CommandLine.Option;
             "  paxoskv follow run --source https://etcd1:2379 --source-cacert ca.pem --source-user root"
         })
 final class FollowRunCommand extends TargetCommand {
-    private static final Duration RETRY = Duration.ofMillis(250);
-
     @Mixin
     private SourceOptions sourceOptions = new SourceOptions();
 
@@ -46,7 +50,7 @@ final class FollowRunCommand extends TargetCommand {
     int run(Target target) throws InterruptedException {
         requireSensible("--compare-interval", compareInterval);
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout())) {
-            Source source = awaitStores(etcd, target);
+            Source source = FirstContact.await(etcd, target, endpoints.timeout());
             try (RestClient client = endpoints.connect();
                     RevisionCopy revisions = new RevisionCopy(source, target, endpoints.timeout());
                     RepeatedTasks tasks = new RepeatedTasks(console.err())) {
@@ -56,24 +60,5 @@ final class FollowRunCommand extends TargetCommand {
         }
         Stage stage = target.stage();
         return stage.isLive() ? printLive(stage) : ExitCode.OK;
-    }
-
-    /** Wrong options end the command, but a node that is just starting does not. */
-    private Source awaitStores(Store etcd, Target target) throws InterruptedException {
-        long end = System.nanoTime() + endpoints.timeout().toNanos();
-        while (true) {
-            try {
-                Source source = FirstContact.with(etcd, target);
-                if (Stage.of(target.usableStatus()).isFollowing()) {
-                    var _ = source.revision();
-                }
-                return source;
-            } catch (StoreFailure failure) {
-                if (!failure.isTransient() || System.nanoTime() - end > 0) {
-                    throw failure;
-                }
-                Thread.sleep(RETRY);
-            }
-        }
     }
 }

@@ -7,6 +7,8 @@ import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.follow.Obstacles;
+import dev.paxoskv.node.follow.Target;
 import dev.paxoskv.node.input.Times;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +24,6 @@ import picocli.CommandLine.Mixin;
         description = "Show the state, the lag, the last comparison, and what prevents a cut-over.",
         footer = {"", "The exit code is 1 if there is an obstacle.", "", "Example:", "  paxoskv follow status -o json"})
 final class FollowStatusCommand extends TargetCommand {
-    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
-
     @Mixin
     private Output output = new Output();
 
@@ -35,34 +35,7 @@ final class FollowStatusCommand extends TargetCommand {
     int run(Target target) {
         FollowStatus status = target.status();
         output.print(console, lines(status), () -> json(status));
-        return obstacles(status).isEmpty() ? ExitCode.OK : ExitCode.ERROR;
-    }
-
-    static String unfinished(Stage sealed) {
-        return "attempt " + sealed.attempt()
-                + " is unfinished, so etcd may reject writes. Unless 'paxoskv follow cutover'"
-                + " still runs, repeat it, or run 'paxoskv follow abort'";
-    }
-
-    private static List<String> obstacles(FollowStatus status) {
-        Stage stage = Stage.of(status);
-        FollowReport report = status.getReport();
-        if (!stage.isFollowing()) {
-            return stage.isLive() ? List.of() : List.of(unfinished(stage));
-        }
-        if (!report.getFailure().isEmpty()) {
-            return List.of(Target.unusable(report.getFailure()));
-        }
-        List<String> all = new ArrayList<>(report.getObstaclesList());
-        if (status.getReportAgeMillis() < 0 || status.getReportAgeMillis() > LONGEST_SILENCE.toMillis()) {
-            all.add("no follower reports. Start 'paxoskv follow run'");
-        } else if (report.getLagMillis() > Obstacles.LONGEST_LAG.toMillis()) {
-            all.add("the copy is more than a second behind etcd");
-        }
-        if (status.getComparisonAgeMillis() < 0) {
-            all.add("the follower has not compared the stores yet");
-        }
-        return all;
+        return Obstacles.reported(status).isEmpty() ? ExitCode.OK : ExitCode.ERROR;
     }
 
     private static List<String> lines(FollowStatus status) {
@@ -80,7 +53,7 @@ final class FollowStatusCommand extends TargetCommand {
             lines.add("comparison:  equal at revision " + report.getComparedRevision()
                     + ago(status.getComparisonAgeMillis()));
         }
-        obstacles(status).forEach(obstacle -> lines.add("obstacle:    " + obstacle));
+        Obstacles.reported(status).forEach(obstacle -> lines.add("obstacle:    " + obstacle));
         Obstacles.warnings(status).forEach(warning -> lines.add("warning:     " + warning));
         return lines;
     }
@@ -111,7 +84,7 @@ final class FollowStatusCommand extends TargetCommand {
             json.put("compared_revision", report.getComparedRevision())
                     .put("comparison_age_millis", status.getComparisonAgeMillis());
         }
-        obstacles(status).forEach(json.putArray("obstacles")::add);
+        Obstacles.reported(status).forEach(json.putArray("obstacles")::add);
         Obstacles.warnings(status).forEach(json.putArray("warnings")::add);
         return json;
     }

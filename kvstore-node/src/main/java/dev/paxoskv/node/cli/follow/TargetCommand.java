@@ -4,8 +4,10 @@ import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.compare.Store;
-import dev.paxoskv.node.cli.compare.StoreFailure;
+import dev.paxoskv.node.cli.compare.Stores;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.follow.Stage;
+import dev.paxoskv.node.follow.Target;
 import java.time.Duration;
 
 /** A command that is connected to the following cluster. */
@@ -19,10 +21,8 @@ abstract class TargetCommand extends ClientCommand {
 
     @Override
     public final Integer call() throws InterruptedException {
-        try (Store cluster = Store.of(endpoints)) {
+        try (Store cluster = Stores.of(endpoints)) {
             return run(new Target(cluster));
-        } catch (StoreFailure failure) {
-            throw failure.asCommandFailure();
         }
     }
 

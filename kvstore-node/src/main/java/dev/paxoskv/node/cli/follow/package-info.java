@@ -1,4 +1,4 @@
-/** {@code paxoskv follow}: keeps a cluster equal to a running etcd, and moves the writes to it. */
+/** The options, output and exit codes of {@code paxoskv follow}. */
 @NullMarked
 package dev.paxoskv.node.cli.follow;
 

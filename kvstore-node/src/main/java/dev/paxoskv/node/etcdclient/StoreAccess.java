@@ -1,0 +1,28 @@
+package dev.paxoskv.node.etcdclient;
+
+import dev.paxoskv.client.internal.http.UserPassword;
+import dev.paxoskv.node.tls.ClientTls;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a client needs for each member of a store.
+ *
+ * @param optionPrefix the start of the options for certificates and logins, for messages
+ * @param tls reads the current certificates, or throws {@link UnreadableTls}
+ * @param token returns a token that replaces the login with a password
+ */
+public record StoreAccess(
+        String optionPrefix,
+        Supplier<ClientTls> tls,
+        @Nullable UserPassword user,
+        @Nullable Supplier<String> token,
+        Duration timeout) {
+    /** The certificates cannot be read. Once a store is open, that is a transient failure of a call. */
+    public static final class UnreadableTls extends RuntimeException {
+        public UnreadableTls(RuntimeException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package dev.paxoskv.node.etcdclient;
+
+import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.etcd.WatchGrpc;
+import dev.paxoskv.etcd.WatchRequest;
+import dev.paxoskv.node.network.Sockets;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import io.grpc.Status;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.ssl.SslHandler;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+
+/**
+ * The bytes that a member of etcd sends on a watch. One message holds up to 1,000 revisions, which can be more than a gigabyte,
+ * and gRPC's library delivers only whole messages. So this speaks HTTP/2, whose window limits the bytes that wait here. Used by
+ * one thread.
+ */
+public final class WatchConnection implements AutoCloseable {
+    private static final int WINDOW = 4 << 20;
+    private static final int STREAM = 3;
+    private static final byte[] END = {};
+
+    private final StoreMember member;
+    private final Duration silence;
+    private final BlockingQueue<byte[]> frames = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Status> ended = new CompletableFuture<>();
+    private final Http2ConnectionHandler http = new Http2ConnectionHandlerBuilder()
+            .server(false)
+            .initialSettings(Http2Settings.defaultSettings().pushEnabled(false).initialWindowSize(WINDOW))
+            .gracefulShutdownTimeoutMillis(0)
+            .frameListener(new Frames())
+            .build();
+    private final Channel channel;
+    private ByteBuffer frame = ByteBuffer.wrap(END);
+    private int unacknowledged;
+
+    /** Sends the request. A read fails if it gets nothing for the time {@code silence}. */
+    public WatchConnection(StoreMember member, WatchRequest request, EventLoopGroup threads, Duration silence) {
+        this.member = member;
+        this.silence = silence;
+        URI address = member.address();
+        Sender sender = new Sender(headers(member), request.toByteArray());
+        SslHandler tls = Endpoints.isSecure(address) ? tls(member) : null;
+        channel = new Bootstrap()
+                .group(threads)
+                .channel(Sockets.connection())
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel created) {
+                        if (tls != null) {
+                            created.pipeline().addLast(tls);
+                        }
+                        created.pipeline().addLast(http, sender);
+                    }
+                })
+                .connect(Endpoints.host(address), Endpoints.port(address))
+                .addListener(connected -> {
+                    if (!connected.isSuccess()) {
+                        end(Status.UNAVAILABLE.withCause(connected.cause()));
+                    }
+                })
+                .channel();
+    }
+
+    private static Http2Headers headers(StoreMember member) {
+        Http2Headers headers = new DefaultHttp2Headers()
+                .method("POST")
+                .scheme(member.address().getScheme())
+                .authority(member.address().getRawAuthority())
+                .path("/" + WatchGrpc.getWatchMethod().getFullMethodName())
+                .add("content-type", "application/grpc")
+                .add("te", "trailers")
+                .add("hasleader", "true"); // a member that is cut off ends the watch
+        String token = member.freshToken();
+        return token.isEmpty() ? headers : headers.add("token", token);
+    }
+
+    private static SslHandler tls(StoreMember member) {
+        URI address = member.address();
+        SSLEngine engine = member.tls().context().createSSLEngine(Endpoints.host(address), Endpoints.port(address));
+        engine.setUseClientMode(true);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        engine.setSSLParameters(parameters);
+        return new SslHandler(engine);
+    }
+
+    public boolean hasBytes() {
+        return frame.hasRemaining() || !frames.isEmpty();
+    }
+
+    /** Returns the next bytes as a stream of their own, whose reads throw {@link StoreFailure}. */
+    public InputStream next(int size) {
+        return new InputStream() {
+            private int left = size;
+
+            @Override
+            public int read() {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+            }
+
+            @Override
+            public int read(byte[] into, int offset, int length) {
+                if (length == 0 || left == 0) {
+                    return length == 0 ? 0 : -1;
+                }
+                if (!frame.hasRemaining()) {
+                    acknowledge(frame.capacity());
+                    frame = ByteBuffer.wrap(awaitFrame());
+                }
+                int count = Math.min(Math.min(length, left), frame.remaining());
+                frame.get(into, offset, count);
+                left -= count;
+                return count;
+            }
+        };
+    }
+
+    private byte[] awaitFrame() {
+        try {
+            byte[] next = frames.poll(nanosLeft(silence), TimeUnit.NANOSECONDS);
+            if (next == null || next.length == 0) {
+                throw member.failure(ended.getNow(Status.DEADLINE_EXCEEDED));
+            }
+            return next;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw member.failure(Status.CANCELLED);
+        }
+    }
+
+    /** Shortens a wait to the deadline of the thread's gRPC context, if there is one. */
+    private static long nanosLeft(Duration wait) {
+        Deadline deadline = Context.current().getDeadline();
+        return Math.min(
+                wait.toNanos(), deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS));
+    }
+
+    private void acknowledge(int bytes) {
+        unacknowledged += bytes;
+        if (unacknowledged < WINDOW / 8) {
+            return;
+        }
+        int consumed = unacknowledged;
+        unacknowledged = 0;
+        channel.eventLoop().execute(() -> {
+            try {
+                http.decoder().flowController().consumeBytes(http.connection().stream(STREAM), consumed);
+                channel.flush();
+            } catch (Http2Exception e) {
+                end(Status.UNAVAILABLE.withCause(e));
+            }
+        });
+    }
+
+    private void end(Status status) {
+        if (ended.complete(status)) {
+            frames.add(END);
+        }
+    }
+
+    @Override
+    public void close() {
+        var _ = channel.close();
+    }
+
+    private final class Sender extends ChannelInboundHandlerAdapter {
+        private final Http2Headers headers;
+        private final byte[] request;
+
+        Sender(Http2Headers headers, byte[] request) {
+            this.headers = headers;
+            this.request = request;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext own) throws Http2Exception {
+            ChannelHandlerContext context = own.pipeline().context(http);
+            ByteBuf message =
+                    Unpooled.buffer().writeByte(0).writeInt(request.length).writeBytes(request);
+            http.decoder()
+                    .flowController()
+                    .incrementWindowSize(http.connection().connectionStream(), WINDOW);
+            var _ = http.encoder().writeHeaders(context, STREAM, headers, 0, false, context.newPromise());
+            var _ = http.encoder().writeData(context, STREAM, message, 0, false, context.newPromise());
+            own.flush();
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            end(Status.UNAVAILABLE.withDescription("the connection of the watch was closed"));
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            end(Status.UNAVAILABLE.withCause(cause));
+        }
+    }
+
+    private final class Frames extends Http2FrameAdapter {
+        @Override
+        public int onDataRead(ChannelHandlerContext context, int stream, ByteBuf data, int padding, boolean last) {
+            if (data.isReadable()) {
+                frames.add(ByteBufUtil.getBytes(data));
+            }
+            return padding;
+        }
+
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext context,
+                int stream,
+                Http2Headers headers,
+                int dependency,
+                short weight,
+                boolean exclusive,
+                int padding,
+                boolean last) {
+            if (last || !"200".contentEquals(Objects.requireNonNullElse(headers.status(), ""))) {
+                end(Status.fromCodeValue(headers.getInt("grpc-status", Status.Code.UNAVAILABLE.value()))
+                        .withDescription(headers.get("grpc-message", "the watch has ended")
+                                .toString()));
+            }
+        }
+
+        @Override
+        public void onRstStreamRead(ChannelHandlerContext context, int stream, long error) {
+            end(Status.UNAVAILABLE.withDescription("the watch was reset"));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.node.follow.FollowException.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The work of a cut-over in the real stores. Used by one thread. */
+public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
+    private static final int ROUNDS_TO_CATCH_UP = 5;
+
+    private final Obstacles obstacles;
+    private final RevisionCopy revisions;
+    private final LeaseCopy leases;
+    private final SwitchScript script;
+    private final Duration maxPause;
+    private final Duration timeout;
+    private final Consumer<String> progress;
+    private boolean prepared;
+
+    public CutoverSteps(
+            Obstacles obstacles, SwitchScript script, Duration maxPause, Duration timeout, Consumer<String> progress) {
+        this.obstacles = obstacles;
+        this.script = script;
+        this.maxPause = maxPause;
+        this.timeout = timeout;
+        this.progress = progress;
+        revisions = new RevisionCopy(obstacles.source(), obstacles.target(), timeout);
+        leases = new LeaseCopy(obstacles.source(), obstacles.target());
+    }
+
+    /** Also opens the watch and reads all TTLs, so that little remains to be done behind the fence. */
+    @Override
+    public void check(Stage following) {
+        Obstacles.warnings(obstacles.target().usableStatus())
+                .forEach(warning -> progress.accept("warning: " + warning));
+        obstacles.source().requireRoot();
+        refuse(obstacles.all());
+        revisions.catchUp(following);
+        revisions.disconnect();
+        progress.accept("comparing all keys, while etcd still accepts writes");
+        new Comparisons(obstacles.source(), obstacles.target(), progress).next(KeyComparison.Pace.NONE);
+        leases.poll(following);
+        refuse(obstacles.all()); // minutes may have passed
+        for (int round = 1; !prepared; round++) {
+            long start = System.nanoTime();
+            leases.poll(following);
+            revisions.catchUp(following);
+            Duration lag = Duration.ofNanos(System.nanoTime() - start);
+            // a round predicts the pause, so a longer --max-pause allows a longer one
+            prepared = lag.compareTo(Obstacles.LONGEST_LAG) <= 0 || lag.compareTo(maxPause.dividedBy(3)) <= 0;
+            if (!prepared && round == ROUNDS_TO_CATCH_UP) {
+                refuse(List.of("the copy stays " + lag.toMillis()
+                        + " ms behind etcd. Wait for less load, or raise --max-pause"));
+            }
+        }
+    }
+
+    /** A repeated command has not prepared itself, and etcd probably rejects writes already, so it gets more time. */
+    @Override
+    public Stage inTime(Supplier<Stage> work) {
+        Duration limit = prepared ? maxPause : maxPause.plus(timeout);
+        return TimeLimit.within(
+                limit, "the copy was not complete within " + limit.toMillis() + " ms (--max-pause)", work);
+    }
+
+    /** A silent etcd prolongs the pause by this limit. */
+    @Override
+    public boolean briefly(Supplier<Boolean> question) {
+        return TimeLimit.within(maxPause.dividedBy(10), "etcd does not answer", question);
+    }
+
+    @Override
+    public long copyRest(Stage sealed) {
+        long last = revisions.catchUp(sealed);
+        leases.finish(sealed);
+        return last;
+    }
+
+    @Override
+    public void recheck() {
+        refuse(obstacles.inEtcd());
+    }
+
+    @Override
+    public void switchClients(Stage complete) {
+        script.run(complete.finalRevision());
+    }
+
+    private static void refuse(List<String> found) {
+        if (!found.isEmpty()) {
+            throw new FollowException(Kind.CONFLICT, "cannot cut over:\n  " + String.join("\n  ", found));
+        }
+    }
+
+    @Override
+    public void close() {
+        revisions.close();
+    }
+}

@@ -1,0 +1,180 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.etcd.FollowReport;
+import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.scope.RepeatedTasks;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * The tasks of {@code paxoskv follow run}, each with its own thread. They only read etcd, and rest while the cluster is sealed,
+ * because the cut-over then copies by itself.
+ */
+public final class Follower {
+    private static final Duration ROUND = Duration.ofMillis(100);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration REPORTS = Duration.ofSeconds(5);
+    /** A poll of the leases is followed by a rest of this many times its duration, up to a minute. */
+    private static final int LEASE_REST = 4;
+
+    private final Obstacles obstacles;
+    private final Source source;
+    private final Target target;
+    private final RepeatedTasks tasks;
+    private final LeaseCopy leases;
+    private final Comparisons comparisons;
+    private final Duration compareInterval;
+    private final AtomicLong unreportedComparison = new AtomicLong();
+
+    /** The cluster has all that etcd had at this time. Before the first round ends, it is the start. */
+    private volatile long currentAt = System.nanoTime();
+
+    private volatile boolean hasCaughtUp;
+    private volatile long sourceRevision;
+    private volatile long sourceCompactRevision;
+    private volatile List<String> found = List.of("the follower has not checked the stores yet");
+    private long nextPoll = currentAt;
+    private long nextComparison = currentAt;
+    private long nextReport = currentAt;
+    private List<String> reported = List.of();
+    private boolean hurries;
+
+    public Follower(Obstacles obstacles, RepeatedTasks tasks, Duration compareInterval) {
+        this.obstacles = obstacles;
+        this.tasks = tasks;
+        this.compareInterval = compareInterval;
+        source = obstacles.source();
+        target = obstacles.target();
+        leases = new LeaseCopy(source, target);
+        comparisons = new Comparisons(source, target, tasks::info);
+    }
+
+    /** Returns when the cluster is live. Fails if trying again cannot help. */
+    public void run(RevisionCopy revisions) {
+        repeat("copy revisions", ROUND, SECOND.multipliedBy(2), whileFollowing(stage -> copy(revisions, stage)));
+        repeat("copy leases", SECOND, REPORTS, whileFollowing(this::copyLeases));
+        repeat("compare", SECOND, Duration.ofMinutes(1), whileFollowing(_ -> compare()));
+        repeat("check the stores", REPORTS, REPORTS, whileFollowing(this::check));
+        repeat("report", SECOND, SECOND, this::report);
+        try {
+            tasks.await();
+        } catch (FollowException fatal) {
+            tasks.stop();
+            reportExit(fatal);
+            throw fatal;
+        }
+    }
+
+    private void repeat(String what, Duration interval, Duration longestPause, Runnable task) {
+        tasks.repeat(what, interval, longestPause, () -> {
+            try {
+                task.run();
+                return false;
+            } catch (StoreFailure | PaxosKvException failure) {
+                throw new IOException(failure.getMessage(), failure);
+            }
+        });
+    }
+
+    private Runnable whileFollowing(Consumer<Stage> task) {
+        return () -> {
+            Stage stage = target.stage();
+            try {
+                if (stage.isFollowing()) {
+                    task.accept(stage);
+                } else if (stage.isLive()) {
+                    tasks.finish();
+                }
+            } catch (FollowException | StoreFailure failure) {
+                // a cut-over rejects the requests of this process, and may take etcd away
+                if (target.stage().equals(stage)) {
+                    throw failure;
+                }
+            }
+        };
+    }
+
+    private void copy(RevisionCopy revisions, Stage stage) {
+        long start = System.nanoTime();
+        sourceRevision = revisions.catchUp(stage);
+        currentAt = start;
+        if (!hasCaughtUp) {
+            hasCaughtUp = true;
+            tasks.info("caught up with etcd at revision " + sourceRevision);
+        }
+    }
+
+    private void copyLeases(Stage stage) {
+        long start = System.nanoTime();
+        if (start - nextPoll >= 0) {
+            leases.poll(stage);
+            long end = System.nanoTime();
+            nextPoll = end + Math.min(LEASE_REST * (end - start), TimeUnit.MINUTES.toNanos(1));
+        }
+    }
+
+    private void compare() {
+        if (!hasCaughtUp || System.nanoTime() - nextComparison < 0) {
+            return;
+        }
+        try {
+            unreportedComparison.set(comparisons.next(hurries ? KeyComparison.Pace.NONE : KeyComparison.Pace.HALF));
+            nextComparison = System.nanoTime() + compareInterval.toNanos();
+            hurries = false;
+        } catch (StoreFailure failure) {
+            hurries = failure.isCompacted();
+            throw failure;
+        }
+    }
+
+    private void check(Stage stage) {
+        long revision = source.revision();
+        sourceRevision = revision;
+        sourceCompactRevision = source.compactRevision(sourceCompactRevision, revision);
+        List<String> now = new ArrayList<>(obstacles.all());
+        if (source.fences().stream().anyMatch(stage::hasAborted)) {
+            now.addFirst(
+                    "etcd rejects writes, because an aborted cut-over has left its alarm. Run 'paxoskv follow abort'");
+        }
+        now.stream().filter(obstacle -> !found.contains(obstacle)).forEach(tasks::info);
+        found = now;
+    }
+
+    /** Reports go through the log, so only news are sent at once. */
+    private void report() {
+        long compared = unreportedComparison.get();
+        List<String> all = new ArrayList<>(found);
+        all.add(hasCaughtUp ? "" : "the follower has not caught up yet");
+        all.add(tasks.error());
+        all.removeIf(String::isEmpty);
+        if (compared != 0 || !all.equals(reported) || System.nanoTime() - nextReport >= 0) {
+            target.report(progress().addAllObstacles(all).setComparedRevision(compared));
+            unreportedComparison.compareAndSet(compared, 0);
+            reported = all;
+            nextReport = System.nanoTime() + REPORTS.toNanos();
+        }
+    }
+
+    private FollowReport.Builder progress() {
+        return FollowReport.newBuilder()
+                .setSourceRevision(sourceRevision)
+                .setSourceCompactRevision(sourceCompactRevision)
+                .setLagMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - currentAt));
+    }
+
+    private void reportExit(FollowException fatal) {
+        String reason = String.valueOf(fatal.getMessage()).split("\n", 2)[0]; // further lines may name keys
+        try {
+            boolean isKnown = !target.status().getReport().getFailure().isEmpty();
+            target.report(progress().addObstacles("the follower has stopped" + (isKnown ? "" : ": " + reason)));
+        } catch (StoreFailure failure) {
+            tasks.info("cannot report the stop: " + failure.getMessage());
+        }
+    }
+}

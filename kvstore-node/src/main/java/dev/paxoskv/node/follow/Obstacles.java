@@ -1,0 +1,105 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.client.internal.http.ClusterCalls;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.StatusReport;
+import dev.paxoskv.etcd.AlarmMember;
+import dev.paxoskv.etcd.AlarmRequest;
+import dev.paxoskv.etcd.AuthGrpc;
+import dev.paxoskv.etcd.AuthStatusRequest;
+import dev.paxoskv.etcd.AuthStatusResponse;
+import dev.paxoskv.etcd.FollowPhase;
+import dev.paxoskv.etcd.FollowReport;
+import dev.paxoskv.etcd.FollowStatus;
+import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.input.Times;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds what prevents a cut-over, apart from the state of the copy. */
+public record Obstacles(Source source, Target target, RestClient client) {
+    static final Duration LONGEST_LAG = Duration.ofSeconds(1);
+
+    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
+
+    /** etcd tells idle watchers the revision every ten minutes, and they resume there. */
+    private static final Duration WANTED_HISTORY = Duration.ofMinutes(30);
+
+    List<String> all() {
+        List<String> found = new ArrayList<>(inEtcd());
+        target.store()
+                .call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
+                .getAlarmsList()
+                .forEach(alarm -> found.add("the cluster has " + describe(alarm)));
+        StatusReport cluster = client.send(ClusterCalls.STATUS, StatusReport.class);
+        if (cluster.reachableVoters() < cluster.voters()) {
+            found.add("only " + cluster.reachableVoters() + " of the cluster's " + cluster.voters()
+                    + " voters are reachable");
+        }
+        return found;
+    }
+
+    /** Returns those that can also arise behind the fence. */
+    List<String> inEtcd() {
+        List<String> found = new ArrayList<>();
+        source.alarms().stream()
+                .filter(alarm -> !source.isFence(alarm))
+                .forEach(alarm -> found.add("etcd has " + describe(alarm)));
+        AuthStatusResponse theirs = authentication(source.store());
+        if (Math.max(1, theirs.getAuthRevision()) != target.status().getSourceAuthRevision()
+                || theirs.getEnabled() != authentication(target.store()).getEnabled()) {
+            found.add("etcd's users, roles or authentication have changed. Only snapshots contain password hashes, so"
+                    + " restore a new one");
+        }
+        return found;
+    }
+
+    private static AuthStatusResponse authentication(Store store) {
+        return store.call(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
+    }
+
+    public static String describe(AlarmMember alarm) {
+        return "the alarm " + alarm.getAlarm() + " for the member " + Long.toHexString(alarm.getMemberID());
+    }
+
+    public static List<String> warnings(FollowStatus status) {
+        Duration history = Duration.ofMillis(status.getHistoryMillis());
+        if (status.getPhase() == FollowPhase.LIVE
+                || status.getCompactRevision() <= 1
+                || history.compareTo(WANTED_HISTORY) >= 0) {
+            return List.of();
+        }
+        return List.of("the history is known to reach back only " + Times.span(history)
+                + ". With less than 30m, idle watchers may have to list again after the cut-over");
+    }
+
+    public static String unfinished(Stage sealed) {
+        return "attempt " + sealed.attempt()
+                + " is unfinished, so etcd may reject writes. Unless 'paxoskv follow cutover'"
+                + " still runs, repeat it, or run 'paxoskv follow abort'";
+    }
+
+    /** Returns the obstacles that the cluster knows from its stage and the reports of followers. */
+    public static List<String> reported(FollowStatus status) {
+        Stage stage = Stage.of(status);
+        FollowReport report = status.getReport();
+        if (!stage.isFollowing()) {
+            return stage.isLive() ? List.of() : List.of(unfinished(stage));
+        }
+        if (!report.getFailure().isEmpty()) {
+            return List.of(Target.unusable(report.getFailure()));
+        }
+        List<String> all = new ArrayList<>(report.getObstaclesList());
+        if (status.getReportAgeMillis() < 0 || status.getReportAgeMillis() > LONGEST_SILENCE.toMillis()) {
+            all.add("no follower reports. Start 'paxoskv follow run'");
+        } else if (report.getLagMillis() > LONGEST_LAG.toMillis()) {
+            all.add("the copy is more than a second behind etcd");
+        }
+        if (status.getComparisonAgeMillis() < 0) {
+            all.add("the follower has not compared the stores yet");
+        }
+        return all;
+    }
+}

@@ -1,0 +1,156 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.etcd.AlarmMember;
+import dev.paxoskv.etcd.AlarmRequest;
+import dev.paxoskv.etcd.AlarmResponse;
+import dev.paxoskv.etcd.AlarmType;
+import dev.paxoskv.etcd.AuthGrpc;
+import dev.paxoskv.etcd.AuthUserListRequest;
+import dev.paxoskv.etcd.KVGrpc;
+import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.etcd.ResponseHeader;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.etcdclient.StoreMember;
+import dev.paxoskv.node.follow.FollowException.Kind;
+import java.util.List;
+import java.util.function.Function;
+
+/** The followed etcd. Only the methods for the fence change it. Thread-safe. */
+public final class Source implements Cutover.OldStore {
+    /**
+     * The fence is the alarm CORRUPT, because only that also stops deletions and the expiry of leases. Its invented member id is
+     * the id of the following cluster, with the attempt in these bits.
+     */
+    private static final long ATTEMPT_BITS = 0xff_ffff;
+
+    private final Store store;
+    private final long clusterId;
+    private final long fenceBase;
+
+    Source(Store store, long clusterId, long followerId) {
+        this.store = store;
+        this.clusterId = clusterId;
+        // the rotation keeps small ids apart, which people choose with --cluster-id
+        fenceBase = (followerId ^ Long.rotateLeft(followerId, Integer.SIZE)) & ~ATTEMPT_BITS;
+    }
+
+    Store store() {
+        return store;
+    }
+
+    public long clusterId() {
+        return clusterId;
+    }
+
+    /** Fails if an answer is from another cluster. */
+    void identify(StoreMember member, ResponseHeader header) {
+        if (header.getClusterId() != clusterId) {
+            throw new FollowException(
+                    Kind.FAILED,
+                    member.address() + " belongs to the cluster "
+                            + Long.toHexString(header.getClusterId()) + ", but the followed etcd is "
+                            + Long.toHexString(clusterId)
+                            + ". Correct --source. If etcd was rebuilt, restore a new snapshot with --follow");
+        }
+    }
+
+    @Override
+    public long revision() {
+        return store.atAnyMember(member -> read(member, 0));
+    }
+
+    /** Runs work at a member that belongs to the followed etcd, and has applied all writes so far. */
+    <A> A atCurrentMember(Function<StoreMember, A> work) {
+        return store.atAnyMember(member -> {
+            read(member, 0);
+            return work.apply(member);
+        });
+    }
+
+    private long read(StoreMember member, long revision) {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(Store.ZERO)
+                .setCountOnly(true)
+                .setRevision(revision)
+                .build();
+        ResponseHeader header = member.call(KVGrpc.getRangeMethod(), request).getHeader();
+        identify(member, header);
+        return header.getRevision();
+    }
+
+    boolean hasCompacted(long revision) {
+        try {
+            store.atAnyMember(member -> read(member, revision));
+            return false;
+        } catch (StoreFailure failure) {
+            if (failure.isCompacted()) {
+                return true;
+            }
+            throw failure;
+        }
+    }
+
+    /** Finds the oldest readable revision by bisection, because no cheap request tells it. */
+    long compactRevision(long known, long current) {
+        long gone = Math.max(1, known);
+        if (gone >= current || !hasCompacted(gone)) {
+            return known;
+        }
+        long kept = current;
+        while (kept - gone > 1) {
+            long middle = gone + (kept - gone) / 2;
+            if (hasCompacted(middle)) {
+                gone = middle;
+            } else {
+                kept = middle;
+            }
+        }
+        return kept;
+    }
+
+    /** The fence needs the role root, whereas the permission to read all keys is enough to copy them. */
+    void requireRoot() {
+        var _ = store.call(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance());
+    }
+
+    public List<AlarmMember> alarms() {
+        return store.atAnyMember(member -> {
+            AlarmResponse answer = member.call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance());
+            identify(member, answer.getHeader());
+            return answer.getAlarmsList();
+        });
+    }
+
+    boolean isFence(AlarmMember alarm) {
+        return alarm.getAlarm() == AlarmType.CORRUPT && (alarm.getMemberID() & ~ATTEMPT_BITS) == fenceBase;
+    }
+
+    @Override
+    public List<Long> fences() {
+        return alarms().stream()
+                .filter(this::isFence)
+                .map(alarm -> alarm.getMemberID() & ATTEMPT_BITS)
+                .toList();
+    }
+
+    @Override
+    public void fence(long attempt) {
+        alarm(AlarmRequest.AlarmAction.ACTIVATE, attempt);
+    }
+
+    @Override
+    public void unfence(long attempt) {
+        alarm(AlarmRequest.AlarmAction.DEACTIVATE, attempt);
+    }
+
+    private void alarm(AlarmRequest.AlarmAction action, long attempt) {
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(action)
+                .setAlarm(AlarmType.CORRUPT)
+                .setMemberID(fenceBase | attempt)
+                .build();
+        atCurrentMember(member -> member.call(MaintenanceGrpc.getAlarmMethod(), request));
+    }
+}

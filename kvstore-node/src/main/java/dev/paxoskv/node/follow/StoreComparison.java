@@ -1,0 +1,51 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.etcd.ResponseHeader;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.follow.KeyComparison.Pace;
+import dev.paxoskv.node.follow.KeyComparison.Pages;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of comparing two whole stores.
+ *
+ * @param revision the revision at which the keys were compared
+ * @param keys null if a store has compacted that revision, and the stores differ anyway
+ * @param differences a line for each of the first differences of any kind
+ */
+public record StoreComparison(long revision, KeyComparison.@Nullable Result keys, List<String> differences) {
+    /** Compares revisions, keys, leases, users and roles, or with {@code at} only the keys at that revision. */
+    public static StoreComparison of(Store source, Store target, @Nullable Long at) throws InterruptedException {
+        ResponseHeader theirs = source.header();
+        ResponseHeader ours = target.header();
+        if (theirs.getClusterId() == ours.getClusterId()) {
+            throw new FollowException(
+                    Kind.FAILED,
+                    "--source and --endpoints reach the same cluster; give the addresses of members, not of a proxy");
+        }
+        long common = Math.min(theirs.getRevision(), ours.getRevision());
+        long revision = at == null ? common : Math.min(at, common);
+        Mismatches found = new Mismatches();
+        if (at == null ? theirs.getRevision() != ours.getRevision() : at > common) {
+            found.add("revision: " + Mismatches.both(theirs.getRevision(), ours.getRevision()));
+        }
+        if (at == null) { // before the keys, during which leases may expire
+            Unversioned.read(source).compareWith(Unversioned.read(target), found);
+        }
+        List<String> differences = new ArrayList<>(found.lines());
+        try {
+            KeyComparison.Result keys = KeyComparison.run(Pages.of(source), Pages.of(target), revision, Pace.NONE);
+            differences.addAll(keys.differences());
+            return new StoreComparison(revision, keys, differences);
+        } catch (StoreFailure failure) {
+            if (!failure.isCompacted() || differences.isEmpty()) {
+                throw failure;
+            }
+            return new StoreComparison(revision, null, differences);
+        }
+    }
+}

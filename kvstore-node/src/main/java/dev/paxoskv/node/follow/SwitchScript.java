@@ -1,0 +1,72 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.input.Causes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The shell command that moves the clients. All its output goes to the error stream of this process. */
+public record SwitchScript(String command, Duration timeout) {
+    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./-]+");
+
+    /** Finds a typing error before it can prolong a pause. Runs nothing of the command. */
+    public void check() {
+        String program = command.strip().split("\\s+", 2)[0];
+        String test = program.contains("/") ? "test -f \"$0\" && test -x \"$0\"" : "command -v -- \"$0\"";
+        if (PLAIN_WORD.matcher(program).matches() && exitCode(new ProcessBuilder("sh", "-c", test, program)) != 0) {
+            throw new FollowException(Kind.INVALID, "--switch: " + program + " is missing or not executable");
+        }
+        if (command.isBlank() || exitCode(new ProcessBuilder("sh", "-n", "-c", command)) != 0) {
+            throw new FollowException(Kind.INVALID, "--switch is not a valid shell command");
+        }
+    }
+
+    void run(long finalRevision) {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec >&2; " + command);
+        shell.environment().put("FOLLOW_REVISION", Long.toString(finalRevision));
+        int exitCode = exitCode(shell);
+        if (exitCode != 0) {
+            throw new FollowException(Kind.FAILED, "--switch ended with exit code " + exitCode);
+        }
+    }
+
+    /** A script that outlives an interrupted command could move the clients after an abort. */
+    private static void killAtExit(Process process) {
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> kill(process)));
+        } catch (IllegalStateException exiting) {
+            kill(process);
+        }
+    }
+
+    private static void kill(Process process) {
+        if (process.isAlive()) {
+            List<ProcessHandle> children = process.descendants().toList();
+            process.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private int exitCode(ProcessBuilder shell) {
+        try {
+            Process process = shell.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            killAtExit(process);
+            process.getOutputStream().close();
+            if (process.waitFor(timeout)) {
+                return process.exitValue();
+            }
+            kill(process);
+            throw new FollowException(
+                    Kind.FAILED, "--switch was killed after " + timeout.toMillis() + " ms (--switch-timeout)");
+        } catch (IOException e) {
+            throw new FollowException(Kind.FAILED, "cannot start a shell for --switch: " + Causes.of(e));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new FollowException(Kind.FAILED, "interrupted while --switch was running");
+        }
+    }
+}
