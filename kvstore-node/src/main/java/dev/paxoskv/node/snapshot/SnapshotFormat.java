@@ -1,5 +1,7 @@
 package dev.paxoskv.node.snapshot;
 
+import dev.paxoskv.node.feature.FeatureLevel;
+
 /** The order in which a snapshot lists its versions. Readers accept all formats. */
 public enum SnapshotFormat {
     /** The current versions by key, then the history by key. Each version may cost its source a read from the disk. */
@@ -12,7 +14,7 @@ public enum SnapshotFormat {
     public static final SnapshotFormat NEWEST = BY_REVISION;
 
     /** From this feature level on, all members can read {@link #BY_REVISION}. */
-    static final int BY_REVISION_LEVEL = 10;
+    static final int BY_REVISION_LEVEL = FeatureLevel.EXAMINED_BYTES.number();
 
     private final int number;
 

@@ -2,6 +2,7 @@ package dev.paxoskv.node.transport;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.codec.MessageCodec;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.peer.v1.Frame;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.List;
  */
 final class FrameWriter {
     /** The first protocol version with messages in parts. */
-    static final int PARTS_VERSION = 14;
+    static final int PARTS_VERSION = FeatureLevel.LARGE_REQUESTS.number();
 
     private final OutboundQueue queue;
     private final int frameBytes;

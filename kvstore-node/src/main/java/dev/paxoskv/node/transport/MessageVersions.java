@@ -1,15 +1,16 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
 
 /** The protocol versions that introduced messages. Peers with an older version do not receive these messages. */
 final class MessageVersions {
-    private static final int FIRST = 1;
+    private static final int FIRST = FeatureLevel.BASE.number();
 
     /** Introduced membership changes, leadership transfers and the repair of damaged data. */
-    private static final int MEMBERSHIP = 2;
+    private static final int MEMBERSHIP = FeatureLevel.MEMBERSHIP.number();
 
     private MessageVersions() {}
 

@@ -145,6 +145,7 @@ final class PackageRules {
                         table.root() + ".paxos..",
                         table.root() + ".statemachine..",
                         table.root() + ".apply..",
+                        table.root() + ".feature..",
                         table.root() + ".fairness.."))
                 .should(new ArchCondition<>("be pure") {
                     @Override

@@ -20,19 +20,19 @@ final class PackageTable {
 
     /** The allowed dependencies of each package, besides itself. */
     private static final Map<String, Set<String>> MAY_USE = Map.ofEntries(
-            entry("paxos.model", Set.of()),
-            entry("paxos.message", Set.of("paxos.model")),
-            entry("paxos", Set.of("paxos.model", "paxos.message")),
+            entry("paxos.model", Set.of("feature")),
+            entry("paxos.message", Set.of("paxos.model", "feature")),
+            entry("paxos", Set.of("paxos.model", "paxos.message", "feature")),
             entry("paxos.formation", Set.of("paxos.model")),
             entry("paxos.standing", Set.of("paxos.model", "paxos.formation")),
             entry("paxos.preference", Set.of("paxos.model")),
             entry("paxos.session", Set.of("paxos.model", "paxos.message", "paxos")),
-            entry("statemachine", Set.of("packed")),
+            entry("statemachine", Set.of("packed", "feature")),
             // storage returns recovered data in a record of the core
             entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory", "packed")),
             entry("storage.mvstore", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory")),
             entry("storage.memory", Set.of("paxos.model", "paxos", "statemachine", "storage")),
-            entry("snapshot", Set.of("paxos.model", "statemachine")),
+            entry("snapshot", Set.of("paxos.model", "statemachine", "feature")),
             entry("snapshot.etcd", Set.of("statemachine", "snapshot")),
             // offline, without a node: turns the data of a directory into a new cluster
             entry(
@@ -69,6 +69,7 @@ final class PackageTable {
             entry("tls", Set.of("network", "scope")),
             entry("network", Set.of("scope")),
             entry("scope", Set.of("input")),
+            entry("feature", Set.of()),
             entry("packed", Set.of()),
             entry(
                     "transport",
@@ -83,7 +84,8 @@ final class PackageTable {
                             "codec",
                             "tls",
                             "network",
-                            "memory")),
+                            "memory",
+                            "feature")),
             entry(
                     "replica",
                     Set.of(

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Rejected;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipRules {
     /** The first feature level that allows changes of the configuration. */
-    static final int MEMBERSHIP_LEVEL = 2;
+    static final int MEMBERSHIP_LEVEL = FeatureLevel.MEMBERSHIP.number();
 
     private final ProgressTracker progress;
     private final MemberId self;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests how the leader of a new cluster raises the feature level, on a network that delivers each message immediately. */
 class FeatureLevelTest {
@@ -50,7 +50,7 @@ class FeatureLevelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {Envelope.AUTOMATIC_LEVEL, Envelope.PROTOCOL_VERSION})
+    @MethodSource("automaticAndNewest")
     void risesFurtherOnlyOnRequestAndIfAllMembersSupportIt(int version) {
         start(version);
         assertThat(levels).containsExactly(Configuration.BASE_LEVEL, Envelope.AUTOMATIC_LEVEL);
@@ -65,7 +65,7 @@ class FeatureLevelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {Member.DEMOTION_LEVEL - 1, Member.DEMOTION_LEVEL})
+    @MethodSource("withoutAndWithDemotion")
     void risesWithTheFirstDemotionIfAllMembersSupportIt(int version) {
         start(version);
         for (int node = 0; node < nodes.size(); node++) {
@@ -111,5 +111,13 @@ class FeatureLevelTest {
     private void deliver(Envelope sent) {
         Envelope received = new Envelope(CLUSTER, sent.from(), sent.to(), older, sent.message());
         arrivals.add(new Arrival((int) sent.to().value() - 1, new Input.Received(received)));
+    }
+
+    static List<Integer> automaticAndNewest() {
+        return List.of(Envelope.AUTOMATIC_LEVEL, Envelope.PROTOCOL_VERSION);
+    }
+
+    static List<Integer> withoutAndWithDemotion() {
+        return List.of(Member.DEMOTION_LEVEL - 1, Member.DEMOTION_LEVEL);
     }
 }

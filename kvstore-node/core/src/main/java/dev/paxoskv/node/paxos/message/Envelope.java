@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos.message;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 
@@ -16,14 +17,14 @@ import dev.paxoskv.node.paxos.model.MemberId;
 public record Envelope(ClusterId cluster, MemberId from, MemberId to, int version, Message message) {
 
     /** The protocol version of this build. */
-    public static final int PROTOCOL_VERSION = 15;
+    public static final int PROTOCOL_VERSION = FeatureLevel.newest().number();
 
     /**
      * The feature level that a cluster reaches by itself. A higher one starts with the first use of its feature, so that older
      * versions can read the snapshots and the log until then.
      */
-    public static final int AUTOMATIC_LEVEL = 11;
+    public static final int AUTOMATIC_LEVEL = FeatureLevel.STAMPS.number();
 
     /** The oldest supported protocol version. */
-    public static final int OLDEST_VERSION = 1;
+    public static final int OLDEST_VERSION = FeatureLevel.BASE.number();
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos.model;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +25,7 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
     public static final int MAX_REMOVED = 1024;
 
     /** The feature level of a cluster whose members' versions are unknown. */
-    public static final int BASE_LEVEL = 1;
+    public static final int BASE_LEVEL = FeatureLevel.BASE.number();
 
     /**
      * Sorts the members by id.

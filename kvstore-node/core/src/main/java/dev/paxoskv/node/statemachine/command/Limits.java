@@ -1,5 +1,6 @@
 package dev.paxoskv.node.statemachine.command;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.store.StateHash;
 
 /**
@@ -41,37 +42,37 @@ public record Limits(
         long maxReadBytes) {
 
     /** The first feature level with {@link #maxExaminedKeys()}: all members enforce it from there on. */
-    public static final int EXAMINED_KEYS_LEVEL = 3;
+    public static final int EXAMINED_KEYS_LEVEL = FeatureLevel.EXAMINED_KEYS.number();
 
     /** The first feature level with leases. */
-    public static final int LEASES_LEVEL = 4;
+    public static final int LEASES_LEVEL = FeatureLevel.LEASES.number();
 
     /** The cluster's feature level from which there are users and roles. */
-    public static final int AUTH_LEVEL = 5;
+    public static final int AUTH_LEVEL = FeatureLevel.AUTH.number();
 
     /** The first feature level with quotas. */
-    public static final int QUOTA_LEVEL = 6;
+    public static final int QUOTA_LEVEL = FeatureLevel.QUOTA.number();
 
     /** The first feature level with smaller replies of commands: every member keeps them, and checkpoints contain them. */
-    public static final int SMALL_REPLIES_LEVEL = 7;
+    public static final int SMALL_REPLIES_LEVEL = FeatureLevel.SMALL_REPLIES.number();
 
     /** The first feature level that limits the cost of older revisions that a command reads, and of values that it copies. */
-    public static final int COMMAND_COST_LEVEL = 8;
+    public static final int COMMAND_COST_LEVEL = FeatureLevel.COMMAND_COST.number();
 
     /** The first feature level that ignores a lease time which a former leader measured. */
-    public static final int LEASE_TIME_LEVEL = 9;
+    public static final int LEASE_TIME_LEVEL = FeatureLevel.LEASE_TIME.number();
 
     /** The first feature level with {@link #MAX_EXAMINED_BYTES}. */
-    public static final int EXAMINED_BYTES_LEVEL = 10;
+    public static final int EXAMINED_BYTES_LEVEL = FeatureLevel.EXAMINED_BYTES.number();
 
     /** The first feature level with classes of requests. */
-    public static final int CLASSES_LEVEL = 12;
+    public static final int CLASSES_LEVEL = FeatureLevel.CLASSES.number();
 
     /** The first feature level with commands of up to {@link RequestSize#MOST}, and with replies for such values. */
-    public static final int LARGE_REQUESTS_LEVEL = 14;
+    public static final int LARGE_REQUESTS_LEVEL = FeatureLevel.LARGE_REQUESTS.number();
 
     /** The first feature level at which a cluster can follow an etcd. */
-    public static final int FOLLOW_LEVEL = 15;
+    public static final int FOLLOW_LEVEL = FeatureLevel.FOLLOW.number();
 
     /**
      * The total size of the stored values that the conditions and ranges of a command may examine. It is enough for 128
