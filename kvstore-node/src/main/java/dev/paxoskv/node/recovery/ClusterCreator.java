@@ -1,5 +1,6 @@
 package dev.paxoskv.node.recovery;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -86,7 +87,7 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     StateSink beginImport(boolean hasLargeValues) {
         addedRevisions = bump.addedTo(0);
         if (follows) {
-            return StateRestorer.following(begin(DEFAULT_ALPHA, 1, Limits.FOLLOW_LEVEL));
+            return StateRestorer.following(begin(DEFAULT_ALPHA, 1, FeatureLevel.MIGRATION.number()));
         }
         return begin(DEFAULT_ALPHA, 1, hasLargeValues ? Limits.LARGE_REQUESTS_LEVEL : Envelope.AUTOMATIC_LEVEL);
     }

@@ -47,7 +47,8 @@ final class PackageTable {
                             "storage",
                             "snapshot",
                             "snapshot.etcd",
-                            "codec")),
+                            "codec",
+                            "feature")),
             // a client of a cluster: writes the continuous archive, and replays it
             entry("archive", Set.of("apply", "input", "paxos.model", "statemachine", "storage", "snapshot", "codec")),
             entry("archive.s3", Set.of("archive", "tls")),

@@ -55,6 +55,7 @@ class FeatureLevelTableTest {
             case RESERVATIONS -> "added before they start";
             case LARGE_REQUESTS -> "large requests";
             case FOLLOW -> "following an etcd";
+            case MIGRATION -> "cut-over";
         };
     }
 }

@@ -3,13 +3,13 @@ package dev.paxoskv.node.recovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ class FollowingRestoreTest {
             loss.createCluster(OLD, FOUNDER, new ClusterId(2), _ -> added);
         }
         try (SingleNode node = new SingleNode(data)) {
-            assertThat(node.configuration().featureLevel()).isEqualTo(Limits.FOLLOW_LEVEL);
+            assertThat(node.configuration().featureLevel()).isEqualTo(FeatureLevel.MIGRATION.number());
             assertThat(node.read().size()).isZero();
             assertThat(node.read().follow().phase()).isEqualTo(Phase.FOLLOWING);
             assertThat(node.read().follow().hasFailed()).isEqualTo(added != 0);

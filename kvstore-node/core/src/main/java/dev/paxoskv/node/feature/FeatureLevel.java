@@ -34,7 +34,9 @@ public enum FeatureLevel {
     /** Large requests, and messages in parts. */
     LARGE_REQUESTS(14),
     /** Following an etcd, and the demotion of voters. */
-    FOLLOW(15);
+    FOLLOW(15),
+    /** Copied users and roles, the record of what a cut-over saw, and the fence of a PaxosKV cluster. */
+    MIGRATION(16);
 
     private final int number;
 
