@@ -1,12 +1,14 @@
 package dev.paxoskv.node.fuzzing;
 
 import dev.paxoskv.client.internal.http.ClientTargets;
+import dev.paxoskv.node.admission.BoundsTargets;
 import dev.paxoskv.node.api.rest.v1.RestTargets;
 import dev.paxoskv.node.archive.ArchiveTargets;
 import dev.paxoskv.node.archive.encryption.EncryptionTargets;
 import dev.paxoskv.node.cli.imports.ImportTargets;
 import dev.paxoskv.node.codec.CodecTargets;
 import dev.paxoskv.node.config.ConfigTargets;
+import dev.paxoskv.node.follow.WatchTargets;
 import dev.paxoskv.node.port.gateway.GatewayTargets;
 import dev.paxoskv.node.revert.PlanTargets;
 import dev.paxoskv.node.service.auth.AuthTargets;
@@ -39,7 +41,9 @@ final class FuzzTargets {
                         AuthTargets.all(),
                         ConfigTargets.all(),
                         TlsTargets.all(),
-                        ClientTargets.all())
+                        ClientTargets.all(),
+                        WatchTargets.all(),
+                        BoundsTargets.all())
                 .flatMap(List::stream)
                 .filter(target -> target.name().contains(text))
                 .toList();

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +29,7 @@ class FuzzTest {
     private static final Path CORPORA = Path.of("target", "fuzz").toAbsolutePath();
     private static final String SELECTED = System.getProperty("fuzz.parser", "");
     private static final long SECONDS_IN_THE_FULL_TIER = 10;
+    private static final int MUTATIONS_OF_A_SAMPLE = 5000;
 
     /** Jazzer keeps inputs that reach new code in these packages. Without the libraries, it would rarely create valid JSON. */
     private static final List<String> MEASURED_CODE = List.of(
@@ -42,6 +45,33 @@ class FuzzTest {
         for (byte[] sample : target.samples()) {
             target.parser().parse(sample.clone());
         }
+    }
+
+    static Stream<FuzzTarget> streamReaders() {
+        return FuzzTargets.named("stream framing").stream();
+    }
+
+    /** Needs no Jazzer, and tries the same inputs in each run. */
+    @ParameterizedTest
+    @MethodSource("streamReaders")
+    @Tag("ci")
+    void streamReadersAgreeWithTheirReferences(FuzzTarget target) {
+        Random random = new Random(1);
+        for (byte[] sample : target.samples()) {
+            for (int round = 0; round < MUTATIONS_OF_A_SAMPLE; round++) {
+                JazzerTarget.test(target, mutated(sample, random));
+            }
+        }
+    }
+
+    /** Changes up to three bits or bytes, and sometimes cuts off the end. */
+    private static byte[] mutated(byte[] sample, Random random) {
+        byte[] input = sample.clone();
+        for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
+            input[random.nextInt(input.length)] ^=
+                    (byte) (random.nextBoolean() ? 1 << random.nextInt(Byte.SIZE) : random.nextInt());
+        }
+        return random.nextInt(8) == 0 ? Arrays.copyOf(input, random.nextInt(input.length)) : input;
     }
 
     /** Returns for each process of Jazzer the name that selects its parsers. */

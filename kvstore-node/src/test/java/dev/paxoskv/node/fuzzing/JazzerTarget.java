@@ -52,7 +52,7 @@ public final class JazzerTarget {
         }
     }
 
-    private static void test(FuzzTarget parser, byte[] input) {
+    static void test(FuzzTarget parser, byte[] input) {
         long limit = FIXED_MEMORY + MEMORY_PER_BYTE * input.length;
         long allocated = memoryFor(parser, input);
         if (allocated > limit) {
