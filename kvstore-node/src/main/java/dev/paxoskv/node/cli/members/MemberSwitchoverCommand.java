@@ -24,23 +24,29 @@ import picocli.CommandLine.Option;
 /** {@code paxoskv member switchover}: takes the steps of a {@link Switchover}. */
 @Command(
         name = "switchover",
-        description = "Make the members of a zone the voters, and all others learners.",
+        description = "Make the members of some zones the voters, and all others learners.",
         footer = {
             "",
-            "Both zones must be running. After an interruption, repeat the command, or name the old zone to go back.",
+            "Both sites must be running. After an interruption, repeat the command, or name the old zones to go back.",
             "",
             "Examples:",
             "  paxoskv member switchover --zone west --dry-run",
-            "  paxoskv member switchover --zone west"
+            "  paxoskv member switchover --zone west",
+            "  paxoskv member switchover --zone west-a,west-b,west-c"
         })
 public final class MemberSwitchoverCommand extends ClientCommand {
-    @Option(names = "--zone", required = true, paramLabel = "ZONE", description = "The zone of the new voters.")
-    private String zone = "";
+    @Option(
+            names = "--zone",
+            required = true,
+            split = ",",
+            paramLabel = "ZONE",
+            description = "The zones of the new voters.")
+    private List<String> zones = new ArrayList<>();
 
     @Option(names = "--dry-run", description = "Check the members and print the steps, but change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--force", description = "Accept a zone that has too few members to tolerate a failure.")
+    @Option(names = "--force", description = "Accept too few new voters to tolerate a failure.")
     private boolean force;
 
     @Mixin
@@ -56,13 +62,17 @@ public final class MemberSwitchoverCommand extends ClientCommand {
             throw new CommandFailure(
                     ExitCode.USAGE, "--no-wait is not possible here, because each step needs the one before it");
         }
+        if (zones.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "--zone needs the name of a zone");
+        }
+        zones = zones.stream().map(String::strip).distinct().toList();
         try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console);
                 RestClient client = endpoints.connect()) {
             cluster.awaitSettled(cluster.confirmed().epoch());
             ClusterInfo before = new Leadership(client, endpoints).view();
             StatusReport status = Received.of(client.send(ClusterCalls.STATUS), StatusReport.class)
                     .value();
-            Switchover plan = new Switchover(before, status, zone);
+            Switchover plan = new Switchover(before, status, zones);
             List<Step> steps = plan.steps(force);
             report(plan, steps, dryRun ? before.epoch() : take(cluster, before, steps));
         }
@@ -82,8 +92,8 @@ public final class MemberSwitchoverCommand extends ClientCommand {
                 }
             }
         } catch (CommandFailure | PaxosKvException failure) {
-            cluster.say("the switchover is incomplete, and the quorum may need both zones: repeat the command, or name"
-                    + " the old zone to go back");
+            cluster.say("the switchover is incomplete, and the quorum may need both sites: repeat the command, or name"
+                    + " the old zones to go back");
             throw failure;
         }
         return epoch;
@@ -100,7 +110,7 @@ public final class MemberSwitchoverCommand extends ClientCommand {
 
     private void report(Switchover plan, List<Step> steps, long epoch) {
         List<String> voters = plan.voters().stream().map(MemberInfo::name).toList();
-        String result = String.join(", ", voters) + " in zone " + zone;
+        String result = String.join(", ", voters) + " in " + plan.site();
         List<String> lines = new ArrayList<>();
         if (dryRun) {
             steps.forEach(step -> lines.add("would " + text(step)));
@@ -110,8 +120,11 @@ public final class MemberSwitchoverCommand extends ClientCommand {
     }
 
     private ObjectNode json(List<String> voters, List<Step> steps, long epoch) {
-        ObjectNode json =
-                OutputJson.object().put("zone", zone).put("dry_run", dryRun).put("config_epoch", Long.toString(epoch));
+        ObjectNode json = OutputJson.object()
+                .put("zone", String.join(",", zones))
+                .put("dry_run", dryRun)
+                .put("config_epoch", Long.toString(epoch));
+        zones.forEach(json.putArray("zones")::add);
         voters.forEach(json.putArray("voters")::add);
         ArrayNode listed = json.putArray("steps");
         for (Step step : steps) {

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Plans the steps after which the members of one zone are the only voters. They follow from the state of the cluster alone,
+ * Plans the steps after which the members of some zones are the only voters. They follow from the state of the cluster alone,
  * so a new plan completes or reverses an interrupted one.
  */
 final class Switchover {
@@ -24,7 +24,7 @@ final class Switchover {
     private static final int TOLERANT_SIZE = 3;
 
     private final ClusterInfo cluster;
-    private final String zone;
+    private final List<String> zones;
     private final Map<String, Placed> placements;
     private final Set<String> fit = new HashSet<>();
 
@@ -37,9 +37,9 @@ final class Switchover {
     record Step(Action action, MemberInfo member) {}
 
     /** Takes the leader's view of the cluster, if possible, and the status of all members. */
-    Switchover(ClusterInfo cluster, StatusReport status, String zone) {
+    Switchover(ClusterInfo cluster, StatusReport status, List<String> zones) {
         this.cluster = cluster;
-        this.zone = zone;
+        this.zones = List.copyOf(zones);
         placements = PlacementReport.of(status).members();
         for (StatusReport.Reported member : status.members()) {
             StatusReport.Own own = member.status();
@@ -51,6 +51,11 @@ final class Switchover {
         }
     }
 
+    /** The zones of the new voters, for messages. */
+    String site() {
+        return (zones.size() == 1 ? "zone " : "zones ") + String.join(", ", zones);
+    }
+
     /** The voters after the last step. */
     List<MemberInfo> voters() {
         return members(this::isInZone);
@@ -59,14 +64,15 @@ final class Switchover {
     /**
      * Returns the steps in their order.
      *
-     * @param force whether the zone may be too small to tolerate a failure
-     * @throws CommandFailure for an obstacle that would stop them midway, where the quorum can need both zones
+     * @param force whether the zones may be too small to tolerate a failure
+     * @throws CommandFailure for an obstacle that would stop them midway, where the quorum can need both sites
      */
     List<Step> steps(boolean force) {
         requireNone(
                 member -> placement(member).zone().isEmpty(),
                 "the zone of these members is unknown; start them with --member-zone, or remove them");
         List<MemberInfo> leaving = members(member -> ClusterInfo.isVoter(member) && !isInZone(member));
+        zones.forEach(this::requireMembers);
         requireSize(force ? 0 : Math.min(TOLERANT_SIZE, leaving.size()));
         Predicate<MemberInfo> joins = member -> isInZone(member) && !ClusterInfo.isVoter(member);
         requireNone(
@@ -88,21 +94,24 @@ final class Switchover {
         return steps;
     }
 
-    private void requireSize(int least) {
-        int size = voters().size();
-        if (size == 0) {
-            List<String> zones = placements.values().stream()
+    /** A misspelled zone among several would leave its members out unnoticed. */
+    private void requireMembers(String zone) {
+        if (members(member -> placement(member).zone().equals(zone)).isEmpty()) {
+            List<String> known = placements.values().stream()
                     .map(Placed::zone)
                     .distinct()
                     .sorted()
                     .toList();
             throw new CommandFailure(
                     ExitCode.NOT_FOUND,
-                    "no member is in zone '" + zone + "'; the zones are " + String.join(", ", zones));
+                    "no member is in zone '" + zone + "'; the zones are " + String.join(", ", known));
         }
-        if (size < least) {
-            throw refusal(
-                    "zone " + zone + " has too few members to tolerate a failure; add members there, or give --force");
+    }
+
+    private void requireSize(int least) {
+        if (voters().size() < least) {
+            throw refusal(site() + (zones.size() == 1 ? " has" : " have")
+                    + " too few members to tolerate a failure; add members there, or give --force");
         }
     }
 
@@ -129,7 +138,7 @@ final class Switchover {
     private MemberInfo successor() {
         List<MemberInfo> able = members(member -> isInZone(member) && isFit(member));
         if (able.size() <= voters().size() / 2) {
-            throw refusal("the healthy members of zone " + zone + " would be no quorum; repair the others");
+            throw refusal("the healthy members of " + site() + " would be no quorum; repair the others");
         }
         return able.stream()
                 .max(Comparator.comparingInt(member -> placement(member).leaderPriority()))
@@ -163,7 +172,7 @@ final class Switchover {
     }
 
     private boolean isInZone(MemberInfo member) {
-        return placement(member).zone().equals(zone);
+        return zones.contains(placement(member).zone());
     }
 
     private Placed placement(MemberInfo member) {

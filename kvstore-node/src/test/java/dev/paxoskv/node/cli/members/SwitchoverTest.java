@@ -7,16 +7,20 @@ import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A word describes a member, and the first one leads. E and W are voters in the east and the west, e and w learners, and X has no
- * zone. After it, - means down, f full, o an old version, and + preferred.
+ * A word describes a member, and the first one leads. E and W are voters in the east and the west, e and w learners, n and s
+ * learners in the north and the south, and X has no zone.
+ * After it, - means down, f full, o an old version, and + preferred.
  */
 class SwitchoverTest {
+    private static final Map<Character, String> ZONES = Map.of('e', "east", 'w', "west", 'n', "north", 's', "south");
+
     private final FakeNode node = new FakeNode();
 
     @AfterEach
@@ -31,7 +35,7 @@ class SwitchoverTest {
         }
         String json = """
             {"member_id": "1", "leader": {"member_id": "1"}, "config_epoch": "%d", "config_committed": true,
-             "feature_level": %d, "members": %s, "removed": [], "notices": []}
+             "feature_level": %d, "members": %s, "removed": [], "notices": [], "alarms": []}
             """.formatted(epoch, level, members);
         node.saysOfItsCluster(json).answeringTo("GET /api/v1/cluster/status", 200, json);
     }
@@ -49,7 +53,7 @@ class SwitchoverTest {
                         Character.isUpperCase(word.charAt(0)) ? "voter" : "learner",
                         runs,
                         word.contains("o") ? 14 : 15,
-                        word.matches("[Ee].*") ? "east" : word.matches("[Ww].*") ? "west" : "",
+                        ZONES.getOrDefault(Character.toLowerCase(word.charAt(0)), ""),
                         word.contains("+") ? 5 : 0,
                         runs,
                         word.contains("f") ? "full" : "ok");
@@ -97,6 +101,23 @@ class SwitchoverTest {
         assertThat(run.errors()).contains(reason);
         assertThat(run.exitCode()).isEqualTo(exitCode);
         assertThat(changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            north,south             | 0 | the voters would be n4, n5, n6 in zones west, north, south
+            north --zone south,west | 0 | would transfer the leadership to n5
+            north,south -o json     | 0 | west,north,south
+            east                    | 0 | the voters would be n1, n2, n3, n4 in
+            north,north             | 4 | zones west, north have too few members
+            north,moon --force      | 3 | no member is in zone 'moon'; the zones are east, north, south, west
+            """)
+    void takesSeveralZones(String more, int exitCode, String text) {
+        cluster("E E E w n+ s", 15, 5);
+        CommandLineRun run = switchover(" --dry-run --zone " + more);
+
+        assertThat(run.text() + run.errors()).contains(text);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
     }
 
     @Test
