@@ -180,6 +180,7 @@ public final class ChangeLog {
                     Operation.OpenSession _,
                     Operation.QuotaOperation _,
                     Operation.ClassOperation _,
+                    Operation.SetFence _,
                     Operation.AuthOperation _ ->
                 throw new IllegalStateException("changes no key: " + operation.getClass());
         };

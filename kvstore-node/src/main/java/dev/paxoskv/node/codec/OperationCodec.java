@@ -3,6 +3,7 @@ package dev.paxoskv.node.codec;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.paxoskv.command.v1.CompactOp;
 import dev.paxoskv.command.v1.DeleteRangeOp;
+import dev.paxoskv.command.v1.FenceOp;
 import dev.paxoskv.command.v1.LogCommand;
 import dev.paxoskv.command.v1.OpenSessionOp;
 import dev.paxoskv.command.v1.PutOp;
@@ -23,7 +24,7 @@ import dev.paxoskv.node.statemachine.command.Principal;
 public final class OperationCodec {
 
     /** The newest version of the log's commands that this build writes and reads. */
-    public static final int VERSION = 6;
+    public static final int VERSION = 7;
 
     /** The version of log commands that every node reads. */
     private static final int FIRST_VERSION = 1;
@@ -42,6 +43,9 @@ public final class OperationCodec {
 
     /** The first version that can follow an etcd. */
     private static final int FOLLOW_VERSION = 6;
+
+    /** The first version with a fence. */
+    private static final int FENCE_VERSION = 7;
 
     private OperationCodec() {}
 
@@ -76,6 +80,9 @@ public final class OperationCodec {
             case Operation.AuthOperation auth -> out.setVersion(USERS_VERSION).setAuth(AuthCodec.encode(auth));
             case Operation.QuotaOperation quota ->
                 out.setVersion(QUOTAS_VERSION).setQuota(quota(quota));
+            case Operation.SetFence(long id, boolean on) ->
+                out.setVersion(FENCE_VERSION)
+                        .setFence(FenceOp.newBuilder().setId(id).setOn(on));
             case Operation.ClassOperation change ->
                 out.setVersion(CLASSES_VERSION).setRequestClass(ClassCodec.encode(change));
             case FollowOperation follow -> out.setVersion(FOLLOW_VERSION).setFollow(FollowCodec.encode(follow));
@@ -121,6 +128,7 @@ public final class OperationCodec {
             case LEASE -> LeaseCodec.decode(in.getLease());
             case AUTH -> AuthCodec.decode(in.getAuth());
             case QUOTA -> quota(in.getQuota());
+            case FENCE -> fence(in.getFence());
             case REQUEST_CLASS -> ClassCodec.decode(in.getRequestClass());
             case FOLLOW -> FollowCodec.decode(in.getFollow());
             case OPERATION_NOT_SET -> throw new MalformedException("a log command without an operation");
@@ -170,6 +178,11 @@ public final class OperationCodec {
     static Operation.DeleteRange deleteRange(DeleteRangeOp in) {
         UnknownFieldCheck.require(in, "delete");
         return new Operation.DeleteRange(Bytes.unwrap(in.getKey()), Bytes.unwrap(in.getRangeEnd()), in.getPrevKv());
+    }
+
+    private static Operation.SetFence fence(FenceOp in) {
+        UnknownFieldCheck.require(in, "fence");
+        return new Operation.SetFence(in.getId(), in.getOn());
     }
 
     private static Operation.Compact compact(CompactOp in) {

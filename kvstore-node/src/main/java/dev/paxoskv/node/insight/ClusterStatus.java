@@ -131,6 +131,7 @@ public record ClusterStatus(
         }
         return Stream.of(
                         ofCluster().stream(),
+                        ofFence().stream(),
                         following.stream(),
                         members.stream().flatMap(each -> ofMember(each).stream()),
                         Dangers.ofArchive(statuses()).stream(),
@@ -278,5 +279,15 @@ public record ClusterStatus(
 
     static Alarm alarm(Member member, String code, String problem, String action) {
         return new Alarm(code, "warning", member.id().toString(), member.name() + " " + problem, action);
+    }
+
+    private Optional<Alarm> ofFence() {
+        return node.fence() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        Alarm.critical(
+                                "fenced",
+                                "An administrator has fenced the cluster with the alarm CORRUPT, so it accepts no writes and renews no leases.",
+                                "If its clients have moved to another store, stop all members. Otherwise, run etcdctl alarm disarm."));
     }
 }

@@ -50,7 +50,8 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
      * @param founder the only member
      * @param cluster the new cluster's id
      * @param bump raises the revision
-     * @param follows whether a state of etcd starts to follow it, and one of PaxosKV stays in its phase; otherwise it is live
+     * @param follows whether a state of etcd starts to follow it, and one of PaxosKV keeps its phase and its fence;
+     *     otherwise it is live
      */
     ClusterCreator(NodeStorage storage, FirstMember founder, ClusterId cluster, RevisionBump bump, boolean follows) {
         this.follows = follows;
@@ -70,6 +71,9 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
         addedRevisions = bump.addedTo(header.revision());
         StateSink state =
                 begin(header.genesis().alpha(), header.latestConfiguration().epoch() + 1, header.featureLevel());
+        if (!follows) {
+            state = StateRestorer.withoutFence(state);
+        }
         StateFiller filling =
                 StateFiller.otherCluster(StateRestorer.withFollowState(state, this::continued), Limits.DEFAULT);
         filling.begin(header);

@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param storedBytes the size of its data directory
  * @param space the space for its data
  * @param verdict whether it may serve
+ * @param fence the id of the fence that an administrator has set; 0 for none
  */
 public record NodeStatus(
         State state,
@@ -51,7 +52,8 @@ public record NodeStatus(
         int pendingReads,
         long storedBytes,
         SpaceStatus space,
-        Verdict verdict) {
+        Verdict verdict,
+        long fence) {
     /** Creates the status of a node against which nothing is known. */
     public NodeStatus(
             State state,
@@ -89,7 +91,8 @@ public record NodeStatus(
                 pendingReads,
                 storedBytes,
                 space,
-                Verdict.IN);
+                Verdict.IN,
+                0);
     }
 
     /** Whether this node can serve linearizable requests now, as far as it knows. */
@@ -103,16 +106,21 @@ public record NodeStatus(
 
     /** Returns this status with a reason why the node serves no linearizable requests. */
     public NodeStatus withDetail(String reason) {
-        return with(reason, verdict);
+        return with(reason, verdict, fence);
+    }
+
+    /** Returns this status with the id of a fence; 0 for none. */
+    public NodeStatus withFence(long id) {
+        return id == fence ? this : with(detail, verdict, id);
     }
 
     /** Returns this status under a verdict. A node that is out names no leader, because it may lead a cluster of its own. */
     public NodeStatus under(Verdict current) {
         Exclusion exclusion = current.exclusion();
-        return with(exclusion == null || state == State.FAILED ? detail : exclusion.text(), current);
+        return with(exclusion == null || state == State.FAILED ? detail : exclusion.text(), current, fence);
     }
 
-    private NodeStatus with(String reason, Verdict current) {
+    private NodeStatus with(String reason, Verdict current, long fenceId) {
         // after a restart, the verdict knows of a removal before the replica does
         Exclusion out = current.exclusion();
         boolean retired =
@@ -135,7 +143,8 @@ public record NodeStatus(
                 pendingReads,
                 storedBytes,
                 space,
-                current);
+                current,
+                fenceId);
     }
 
     /** Whether this node serves at least stale reads. */

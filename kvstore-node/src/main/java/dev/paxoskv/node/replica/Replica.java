@@ -288,23 +288,27 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         Phase.Now here = phaseForClients();
         SpaceStatus space = around.space().status();
         return new NodeStatus(
-                here.state(),
-                space.state() == SpaceStatus.State.STALLED && here.detail().isEmpty() ? NO_SPACE : here.detail(),
-                self,
-                name,
-                Optional.of(genesis),
-                now.protocol().role(),
-                now.protocol().leader(),
-                now.protocol().promised(),
-                now.protocol().chosenUpTo(),
-                view.appliedSlot(),
-                view.revision(),
-                now.protocol().configuration().members(),
-                now.sessionOpen(),
-                now.pendingWrites(),
-                now.pendingReads(),
-                around.space().storedBytes(),
-                around.space().data().addTo(space, self));
+                        here.state(),
+                        space.state() == SpaceStatus.State.STALLED
+                                        && here.detail().isEmpty()
+                                ? NO_SPACE
+                                : here.detail(),
+                        self,
+                        name,
+                        Optional.of(genesis),
+                        now.protocol().role(),
+                        now.protocol().leader(),
+                        now.protocol().promised(),
+                        now.protocol().chosenUpTo(),
+                        view.appliedSlot(),
+                        view.revision(),
+                        now.protocol().configuration().members(),
+                        now.sessionOpen(),
+                        now.pendingWrites(),
+                        now.pendingReads(),
+                        around.space().storedBytes(),
+                        around.space().data().addTo(space, self))
+                .withFence(view.fence());
     }
 
     @Override

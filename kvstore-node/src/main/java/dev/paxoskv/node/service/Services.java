@@ -31,6 +31,7 @@ public final class Services implements AutoCloseable {
     private final Following following;
     private final Members members;
     private final Classes classes;
+    private final Fencing fencing;
     private final Maintenance maintenance;
     private final PointsInTime pointsInTime;
     private final LogPages logPages;
@@ -69,6 +70,7 @@ public final class Services implements AutoCloseable {
         overview = new Overview(access, backend.cluster(), backend.watches());
         members = new Members(access, membership);
         classes = new Classes(access, membership);
+        fencing = new Fencing(access, membership);
         pointsInTime = new PointsInTime(access, backend.log());
         reverts = new Reverts(access, pointsInTime);
         logPages = new LogPages(access, backend.log());
@@ -123,6 +125,10 @@ public final class Services implements AutoCloseable {
 
     public Following following() {
         return following;
+    }
+
+    public Fencing fencing() {
+        return fencing;
     }
 
     public Quotas quotas() {

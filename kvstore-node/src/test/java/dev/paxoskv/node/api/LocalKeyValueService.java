@@ -329,23 +329,24 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     public synchronized NodeStatus status() {
         Ballot leader = led ? new Ballot(ROUND, MEMBER) : Ballot.ZERO;
         return new NodeStatus(
-                state,
-                "",
-                MEMBER,
-                ONLY.name(),
-                Optional.of(new Genesis(CLUSTER, 1, new Configuration(1, List.of(ONLY)))),
-                led ? Effect.Role.LEADER : Effect.Role.FOLLOWER,
-                leader,
-                new Ballot(ROUND, MEMBER),
-                slot,
-                slot,
-                machine.view().revision(),
-                List.of(ONLY),
-                state != NodeStatus.State.STARTING,
-                0,
-                0,
-                20480,
-                space);
+                        state,
+                        "",
+                        MEMBER,
+                        ONLY.name(),
+                        Optional.of(new Genesis(CLUSTER, 1, new Configuration(1, List.of(ONLY)))),
+                        led ? Effect.Role.LEADER : Effect.Role.FOLLOWER,
+                        leader,
+                        new Ballot(ROUND, MEMBER),
+                        slot,
+                        slot,
+                        machine.view().revision(),
+                        List.of(ONLY),
+                        state != NodeStatus.State.STARTING,
+                        0,
+                        0,
+                        20480,
+                        space)
+                .withFence(machine.view().fence());
     }
 
     @Override

@@ -137,6 +137,7 @@ final class PackageTable {
                             "fairness",
                             "memory",
                             "paxos.preference",
+                            "feature",
                             "scope",
                             "revert",
                             "replica.peers",

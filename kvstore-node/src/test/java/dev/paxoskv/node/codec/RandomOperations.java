@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 final class RandomOperations {
 
     /** The number of operation kinds, without the sealed interface for transactions. */
-    static final int KINDS = 27;
+    static final int KINDS = 28;
 
     private static final int TXN_KINDS = 4;
     private static final int TXN_DEPTH = 3;
@@ -60,6 +60,7 @@ final class RandomOperations {
                         number(),
                         number()));
             case 26 -> new Operation.RemoveClass(text());
+            case 27 -> new Operation.SetFence(number(), random.nextBoolean());
             default -> inTxn(kind, TXN_DEPTH);
         };
     }

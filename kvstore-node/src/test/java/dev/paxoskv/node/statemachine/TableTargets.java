@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -37,7 +38,9 @@ public final class TableTargets {
                 input -> LeaseTableCodec.decode(
                         AuthTableCodec.decode(
                                 QuotaTableCodec.decode(
-                                        ClassTableCodec.decode(input, new ClassTable()), new QuotaTable()),
+                                        ClassTableCodec.decode(
+                                                FenceCodec.decode(input).others(), new ClassTable()),
+                                        new QuotaTable()),
                                 new AuthTable()),
                         new SessionTable(Limits.DEFAULT),
                         new LeaseTable())));
@@ -46,7 +49,7 @@ public final class TableTargets {
     /** The format differs if there are quotas. */
     private static byte[] tables(boolean withQuota) {
         StateMachine machine = new StateMachine(new MemoryStateStore(), Limits.DEFAULT);
-        machine.featureLevel(Limits.CLASSES_LEVEL);
+        machine.featureLevel(FeatureLevel.MIGRATION.number());
         byte[] key = "key".getBytes(UTF_8);
         Put put = new Put(key, key, 0, true, false, false);
         List<Operation> operations = List.of(
@@ -68,6 +71,7 @@ public final class TableTargets {
                     machine,
                     operations.size(),
                     new Operation.SetClass(new RequestClass("a", List.of("alice"), List.of(), List.of(), 1, 2, 3)));
+            apply(machine, operations.size() + 1, new Operation.SetFence(1, true));
         }
         machine.finishSlot(1);
         return machine.capture().sessions();

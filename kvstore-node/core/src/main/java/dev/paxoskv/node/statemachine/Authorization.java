@@ -17,6 +17,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
+import dev.paxoskv.node.statemachine.command.Operation.SetFence;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
@@ -63,6 +64,7 @@ public final class Authorization {
                     AuthOperation _,
                     QuotaOperation _,
                     ClassOperation _,
+                    SetFence _,
                     FollowOperation _ -> Principal.ANONYMOUS;
         };
     }
@@ -178,7 +180,7 @@ public final class Authorization {
             case GrantLease _ -> true;
             case RevokeLease(long id) -> writesKeysOf(user, id);
             case KeepLeases(List<Long> ids) -> ids.stream().allMatch(id -> writesKeysOf(user, id));
-            case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _, FollowOperation _ ->
+            case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _, SetFence _, FollowOperation _ ->
                 user.isAdministrator();
             case OnBehalf(Principal _, Operation inner) -> permits(user, inner);
             case OpenSession _, LeaseTime _ -> false; // only nodes do this

@@ -17,6 +17,7 @@ import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.SetFence;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
@@ -27,6 +28,7 @@ import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.Reply.CompactReply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
+import dev.paxoskv.node.statemachine.command.Reply.FenceReply;
 import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
@@ -56,6 +58,7 @@ final class CommandExecutor implements TxnPlan.Executor {
     private final QuotaTable quotas;
     private final ClassTable classes;
     private final FollowCommands follow;
+    private final Fence fence;
     private final Limits limits;
     private int featureLevel;
     private CommandBudget budget;
@@ -68,6 +71,7 @@ final class CommandExecutor implements TxnPlan.Executor {
             QuotaTable quotas,
             ClassTable classes,
             FollowCommands follow,
+            Fence fence,
             Limits limits) {
         this.store = store;
         this.revisions = revisions;
@@ -77,6 +81,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         this.quotas = quotas;
         this.classes = classes;
         this.follow = follow;
+        this.fence = fence;
         this.limits = limits;
         budget = limits.commandBudget(featureLevel);
     }
@@ -101,6 +106,9 @@ final class CommandExecutor implements TxnPlan.Executor {
         if (error == null) {
             error = follow.check(operation);
         }
+        if (error == null) {
+            error = fence.check(operation);
+        }
         if (error != null) {
             return failure(error);
         }
@@ -122,10 +130,11 @@ final class CommandExecutor implements TxnPlan.Executor {
             case Txn txn -> txn(txn);
             case Compact compact -> compact(compact);
             case TokenWrite write -> write(write);
-            case LeaseTime measured when !follow.state().isLive() -> passWithoutDeadlines(measured);
+            case LeaseTime measured when fence.isSet() || !follow.state().isLive() -> passWithoutDeadlines(measured);
             case LeaseOperation lease -> leaseCommands.execute(lease, featureLevel);
             case AuthOperation change -> change(change);
             case QuotaOperation change -> change(change);
+            case SetFence change -> change(change);
             case ClassOperation change -> change(change);
             case FollowOperation change -> change(change);
             case OnBehalf(Principal _, Operation inner) -> run(inner);
@@ -133,7 +142,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         };
     }
 
-    /** Until the cluster is live, etcd decides when a lease ends. */
+    /** Until the cluster is live, and behind a fence, another store decides when a lease ends. */
     private Reply passWithoutDeadlines(LeaseTime measured) {
         leases.advance(measured.time(), 0);
         return new LeaseReply(revisions.current(), List.of());
@@ -142,6 +151,11 @@ final class CommandExecutor implements TxnPlan.Executor {
     private Reply change(FollowOperation change) {
         ErrorCode error = follow.execute(change);
         return error == null ? new FollowReply(revisions.current()) : failure(error);
+    }
+
+    private Reply change(SetFence change) {
+        ErrorCode error = fence.execute(change);
+        return error == null ? new FenceReply(revisions.current()) : failure(error);
     }
 
     private Reply change(AuthOperation change) {

@@ -23,7 +23,9 @@ public record ExportedState(
         AuthTable auth = new AuthTable();
         LeaseTable leases = new LeaseTable();
         byte[] withoutClasses = ClassTableCodec.decode(
-                RevisionTimesCodec.decode(FollowStateCodec.decode(tables).others())
+                RevisionTimesCodec.decode(FollowStateCodec.decode(
+                                        FenceCodec.decode(tables).others())
+                                .others())
                         .others(),
                 classes);
         byte[] others = AuthTableCodec.decode(QuotaTableCodec.decode(withoutClasses, quotas), auth);

@@ -57,7 +57,7 @@ final class FollowCommands {
             case Operation.Range _, Operation.Compact _, Operation.KeepLeases _, Operation.LeaseTime _ -> false;
             case Operation.OpenSession _, Operation.AddTokenKey _, FollowOperation _ -> false;
             case Operation.QuotaOperation _, Operation.ClassOperation _ -> false;
-            case Operation.Put _, Operation.DeleteRange _, Operation.TokenWrite _ -> true;
+            case Operation.Put _, Operation.DeleteRange _, Operation.TokenWrite _, Operation.SetFence _ -> true;
             case Operation.GrantLease _, Operation.RevokeLease _, Operation.AuthOperation _ -> true;
         };
     }

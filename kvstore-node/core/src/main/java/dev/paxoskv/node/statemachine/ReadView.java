@@ -39,6 +39,7 @@ public final class ReadView {
     private final QuotaTable quotas;
     private final RequestClasses classes;
     private final FollowState follow;
+    private final long fence;
     private final Principal principal;
     private final Limits limits;
     private final long revision;
@@ -54,6 +55,7 @@ public final class ReadView {
             QuotaTable quotas,
             RequestClasses classes,
             FollowState follow,
+            long fence,
             Principal principal,
             Limits limits,
             long revision,
@@ -67,6 +69,7 @@ public final class ReadView {
         this.quotas = quotas;
         this.classes = classes;
         this.follow = follow;
+        this.fence = fence;
         this.principal = principal;
         this.limits = limits;
         this.revision = revision;
@@ -89,6 +92,7 @@ public final class ReadView {
                         quotas,
                         classes,
                         follow,
+                        fence,
                         reader,
                         limits,
                         revision,
@@ -113,6 +117,7 @@ public final class ReadView {
                 quotas,
                 classes,
                 follow,
+                fence,
                 principal,
                 limits,
                 revision,
@@ -164,6 +169,11 @@ public final class ReadView {
     /** Whether the cluster follows an etcd. The texts of its report are only for administrators. */
     public FollowState follow() {
         return follow;
+    }
+
+    /** The id of the fence that an administrator has set; 0 for none. */
+    public long fence() {
+        return fence;
     }
 
     /** The revision of the store. */

@@ -25,6 +25,7 @@ final class SavedState {
     private final QuotaTable quotas;
     private final ClassTable classes;
     private final FollowCommands follow;
+    private final Fence fence;
 
     SavedState(
             StateStore store,
@@ -35,7 +36,8 @@ final class SavedState {
             AuthTable auth,
             QuotaTable quotas,
             ClassTable classes,
-            FollowCommands follow) {
+            FollowCommands follow,
+            Fence fence) {
         this.store = store;
         this.revisions = revisions;
         this.chain = chain;
@@ -45,6 +47,7 @@ final class SavedState {
         this.quotas = quotas;
         this.classes = classes;
         this.follow = follow;
+        this.fence = fence;
     }
 
     void save(long appliedSlot) {
@@ -87,7 +90,8 @@ final class SavedState {
     private LazyBytes tables(BinaryWriter sessionsAndLeases) {
         BinaryWriter others = QuotaTableCodec.encode(quotas, AuthTableCodec.encode(auth.state(), sessionsAndLeases));
         BinaryWriter dated = RevisionTimesCodec.encode(revisions.times(), ClassTableCodec.encode(classes, others));
-        return FollowStateCodec.encode(follow.state(), dated).toLazyBytes();
+        return FenceCodec.encode(fence.id(), FollowStateCodec.encode(follow.state(), dated))
+                .toLazyBytes();
     }
 
     /** Restores everything from the store; returns the applied slot. A store without saved state is new. */
@@ -99,7 +103,9 @@ final class SavedState {
             return 0;
         }
         Counters saved = Counters.of(counters);
-        FollowStateCodec.Decoded followed = FollowStateCodec.decode(table);
+        FenceCodec.Decoded fenced = FenceCodec.decode(table);
+        fence.restore(fenced.id());
+        FollowStateCodec.Decoded followed = FollowStateCodec.decode(fenced.others());
         follow.restore(followed.state());
         RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(followed.others());
         revisions.restore(saved.revision, saved.compactRevision, dated.times());

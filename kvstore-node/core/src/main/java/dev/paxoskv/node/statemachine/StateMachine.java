@@ -51,6 +51,7 @@ public final class StateMachine {
     private final QuotaTable quotas = new QuotaTable();
     private final ClassTable classes = new ClassTable();
     private final FollowCommands follow;
+    private final Fence fence;
     private final SavedState saved;
     private volatile ReadView published;
 
@@ -65,9 +66,10 @@ public final class StateMachine {
         chain = new StateHash(limits.fingerprint());
         revisions = new Revisions(store, chain, leases, quotas);
         follow = new FollowCommands(store, revisions, leases, chain);
-        executor = new CommandExecutor(store, revisions, leases, auth, quotas, classes, follow, limits);
+        fence = new Fence(leases, chain);
+        executor = new CommandExecutor(store, revisions, leases, auth, quotas, classes, follow, fence, limits);
         sessions = new SessionTable(limits);
-        saved = new SavedState(store, revisions, chain, sessions, leases, auth, quotas, classes, follow);
+        saved = new SavedState(store, revisions, chain, sessions, leases, auth, quotas, classes, follow, fence);
         published = viewAt(saved.restore());
     }
 
@@ -206,6 +208,7 @@ public final class StateMachine {
                 quotas,
                 classes.state(),
                 follow.state(),
+                fence.id(),
                 Principal.NODE,
                 limits,
                 revisions.current(),

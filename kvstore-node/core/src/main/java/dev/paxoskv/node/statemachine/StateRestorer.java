@@ -48,9 +48,15 @@ public final class StateRestorer {
     /** Returns a sink that changes whether a state follows an etcd. */
     public static StateSink withFollowState(StateSink sink, UnaryOperator<FollowState> change) {
         return withTables(sink, tables -> {
-            FollowStateCodec.Decoded found = FollowStateCodec.decode(tables);
-            return FollowStateCodec.encode(change.apply(found.state()), found.others());
+            FenceCodec.Decoded fenced = FenceCodec.decode(tables);
+            FollowStateCodec.Decoded found = FollowStateCodec.decode(fenced.others());
+            return fenced.with(FollowStateCodec.encode(change.apply(found.state()), found.others()));
         });
+    }
+
+    /** Returns a sink that removes the fence of a state. */
+    public static StateSink withoutFence(StateSink sink) {
+        return withTables(sink, tables -> FenceCodec.decode(tables).others());
     }
 
     private static StateSink withTables(StateSink sink, UnaryOperator<byte[]> change) {
@@ -85,15 +91,16 @@ public final class StateRestorer {
         QuotaTable quotas = new QuotaTable();
         ClassTable classes = new ClassTable();
         AuthTable auth = new AuthTable();
-        FollowStateCodec.Decoded followed = FollowStateCodec.decode(sessions);
+        FenceCodec.Decoded fenced = FenceCodec.decode(sessions);
+        FollowStateCodec.Decoded followed = FollowStateCodec.decode(fenced.others());
         RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(followed.others());
         byte[] others = AuthTableCodec.decode(
                 QuotaTableCodec.decode(ClassTableCodec.decode(dated.others(), classes), quotas), auth);
         BinaryWriter tables = QuotaTableCodec.encode(
                 quotas, AuthTableCodec.withoutTokenKeys(auth.state(), LeaseTableCodec.withoutSessions(others)));
-        return FollowStateCodec.encode(
+        return fenced.with(FollowStateCodec.encode(
                         followed.state(),
                         RevisionTimesCodec.encode(dated.times(), ClassTableCodec.encode(classes, tables)))
-                .toBytes();
+                .toBytes());
     }
 }

@@ -156,7 +156,7 @@ final class NaiveModel {
                 updateTime(time, seen);
                 yield new LeaseReply(revision, List.of());
             }
-            case FollowOperation _ -> throw new IllegalArgumentException("the model is live");
+            case FollowOperation _, Operation.SetFence _ -> throw new IllegalArgumentException("the model is live");
             case Operation.ClassOperation _ -> throw new IllegalArgumentException("classes do not affect keys");
             case SetQuota quota
             when quota.maxKeys() == 0 && quota.maxBytes() == 0 -> new Failure(ErrorCode.INVALID_QUOTA, revision);

@@ -8,7 +8,9 @@ import dev.paxoskv.node.replica.NodeStatus;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** etcd's alarms: {@code NOSPACE} for members without space, and {@code CORRUPT} for members with different data. */
+/**
+ * etcd's alarms: {@code NOSPACE} for members without space, and {@code CORRUPT} for members with different data and for the fence.
+ */
 final class Alarms {
     private Alarms() {}
 
@@ -22,11 +24,12 @@ final class Alarms {
 
     /** Joins what this node knows with the members that have reported a lack of space. */
     private static Stream<AlarmMember> all(NodeStatus status, List<MemberId> reported) {
+        Stream<MemberId> fence = status.fence() == 0 ? Stream.empty() : Stream.of(new MemberId(status.fence()));
         return Stream.concat(
                 Stream.concat(status.space().fullMembers().stream(), reported.stream())
                         .distinct()
                         .map(member -> alarm(member, AlarmType.NOSPACE)),
-                status.corruptMembers().stream().map(member -> alarm(member, AlarmType.CORRUPT)));
+                Stream.concat(status.corruptMembers().stream(), fence).map(member -> alarm(member, AlarmType.CORRUPT)));
     }
 
     static AlarmMember alarm(MemberId member, AlarmType type) {

@@ -31,6 +31,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.service.Fencing;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.Members;
 import dev.paxoskv.node.service.RequestContext;
@@ -48,7 +49,7 @@ import java.util.regex.Pattern;
 
 /**
  * etcd's service {@code Maintenance}. {@code Status} works without a quorum. {@code MoveLeader} works on every node.
- * {@code Alarm} lists the members without space. {@code Defragment} succeeds without doing anything, because the storage
+ * {@code Alarm} lists alarms, and sets the fence. {@code Defragment} succeeds without doing anything, because the storage
  * compacts its file automatically.
  */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
@@ -60,6 +61,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     private final Maintenance maintenance;
     private final Members members;
+    private final Fencing fencing;
     private final Headers headers;
     private final Calls.Kind statuses;
     private final Calls.Kind transfers;
@@ -80,6 +82,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         withholdsStatus = withholdsEarlyStatus;
         maintenance = calls.services().maintenance();
         members = calls.services().members();
+        fencing = calls.services().fencing();
         headers = calls.headers();
         statuses = calls.of("status");
         transfers = calls.of("move_leader");
@@ -133,42 +136,67 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     }
 
     /**
-     * Lists the {@link Alarms}. Clients cannot raise alarms, and can disarm only those of the data quota.
+     * Lists the {@link Alarms}. Clients can activate only the fence, and disarm only that and the alarms of the data quota.
      * The others are measurements, which end with their cause.
      */
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> observer) {
         boolean lists = request.getAction() == AlarmRequest.AlarmAction.GET;
         alarms.begin(observer).answer(context -> {
-            NodeStatus status = lists ? maintenance.status(context) : maintenance.statusForAdministrator(context);
-            if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
-                throw invalid("clients cannot activate alarms");
-            }
-            CompletableFuture<List<AlarmMember>> found = lists
-                    ? membersWithoutSpace(context).thenApply(full -> Alarms.listed(status, full, request))
-                    : disarm(context, request);
+            CompletableFuture<List<AlarmMember>> found = lists ? list(context, request) : change(context, request);
             return found.thenApply(all -> AlarmResponse.newBuilder()
-                    .setHeader(headers.at(status.revision()))
+                    .setHeader(headers.at(maintenance.status(context).revision()))
                     .addAllAlarms(all)
                     .build());
         });
     }
 
-    /** Answers within the deadline, because a frozen member must not fail {@code etcdctl endpoint health} at this one. */
-    private CompletableFuture<List<MemberId>> membersWithoutSpace(RequestContext context) {
-        Deadline deadline = Context.current().getDeadline();
-        long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
-        return maintenance.membersWithoutSpace(context, Duration.ofNanos(Math.min(left, PROBE_NANOS) / 2));
+    /** A read brings a fence that another member has just set or removed. Without a quorum, the list is what this node knows. */
+    private CompletableFuture<List<AlarmMember>> list(RequestContext context, AlarmRequest request) {
+        CompletableFuture<Boolean> read = maintenance.status(context).isReady()
+                ? maintenance
+                        .probe(Consistency.LINEARIZABLE)
+                        .completeOnTimeout(false, patience().toNanos(), TimeUnit.NANOSECONDS)
+                : CompletableFuture.completedFuture(false);
+        return membersWithoutSpace(context)
+                .thenCombine(read, (full, _) -> Alarms.listed(maintenance.status(context), full, request));
     }
 
-    private CompletableFuture<List<AlarmMember>> disarm(RequestContext context, AlarmRequest request) {
-        if (request.getAction() != AlarmRequest.AlarmAction.DEACTIVATE || request.getAlarm() != AlarmType.NOSPACE) {
-            return CompletableFuture.completedFuture(List.of());
-        }
+    private CompletableFuture<List<MemberId>> membersWithoutSpace(RequestContext context) {
+        return maintenance.membersWithoutSpace(context, patience());
+    }
+
+    /** Ends within the deadline, because a frozen member must not fail {@code etcdctl endpoint health} at this one. */
+    private static Duration patience() {
+        Deadline deadline = Context.current().getDeadline();
+        long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
+        return Duration.ofNanos(Math.min(left, PROBE_NANOS) / 2);
+    }
+
+    private CompletableFuture<List<AlarmMember>> change(RequestContext context, AlarmRequest request) {
+        var _ = maintenance.statusForAdministrator(context);
+        CompletableFuture<Boolean> done = switch (request.getAction()) {
+            case ACTIVATE -> activate(context, request);
+            case DEACTIVATE -> disarm(context, request);
+            case GET, UNRECOGNIZED -> CompletableFuture.completedFuture(false);
+        };
         MemberId member = new MemberId(request.getMemberID());
-        return maintenance
-                .disarm(context, member)
-                .thenApply(ended -> ended ? List.of(Alarms.alarm(member, AlarmType.NOSPACE)) : List.of());
+        return done.thenApply(changed -> changed ? List.of(Alarms.alarm(member, request.getAlarm())) : List.of());
+    }
+
+    private CompletableFuture<Boolean> activate(RequestContext context, AlarmRequest request) {
+        if (request.getAlarm() != AlarmType.CORRUPT) {
+            throw invalid("clients cannot activate alarms other than CORRUPT");
+        }
+        return fencing.set(context, request.getMemberID()).thenApply(_ -> true);
+    }
+
+    private CompletableFuture<Boolean> disarm(RequestContext context, AlarmRequest request) {
+        return switch (request.getAlarm()) {
+            case NOSPACE -> maintenance.disarm(context, new MemberId(request.getMemberID()));
+            case CORRUPT -> fencing.remove(context, request.getMemberID());
+            case NONE, UNRECOGNIZED -> CompletableFuture.completedFuture(false);
+        };
     }
 
     /** Returns immediately: the storage compacts its file all the time. */

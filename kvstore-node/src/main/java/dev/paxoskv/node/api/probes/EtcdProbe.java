@@ -33,6 +33,11 @@ public record EtcdProbe(boolean good, boolean json, String body) {
 
     private static final String STANDS_BY = "the cluster follows an etcd";
 
+    /** The name of the alarm that is the fence. */
+    private static final String FENCE = "CORRUPT";
+
+    private static final String FENCED = "ALARM CORRUPT: an administrator has fenced the cluster";
+
     record Versions(String etcdserver, String etcdcluster, String storage) {}
 
     record Health(String health, String reason) {}
@@ -45,7 +50,8 @@ public record EtcdProbe(boolean good, boolean json, String body) {
      */
     public static Optional<EtcdProbe> of(String path, boolean local, Collection<String> excluded, NodeStatus status) {
         boolean serving = status.serves();
-        boolean standsBy = serving && status.verdict().standsBy() && !excluded.contains(FOLLOWING);
+        String standby = serving ? standbyReason(status, excluded) : "";
+        boolean standsBy = !standby.isEmpty();
         // Older manifests of kubeadm ask /health?serializable=true for liveness, and a restart would free the deleted
         // files.
         boolean mustStay = status.verdict().isOutFor(Exclusion.Cause.FILES_MISSING);
@@ -54,7 +60,7 @@ public record EtcdProbe(boolean good, boolean json, String body) {
             case "/health" ->
                 Optional.of(
                         standsBy && !local
-                                ? health(false, STANDS_BY)
+                                ? health(false, standby)
                                 : health(
                                         local ? (serving || mustStay) : status.isReady(),
                                         local || excluded.contains(NO_SPACE),
@@ -63,7 +69,7 @@ public record EtcdProbe(boolean good, boolean json, String body) {
             case "/readyz" ->
                 Optional.of(
                         standsBy
-                                ? new EtcdProbe(false, false, STANDS_BY + "\n")
+                                ? new EtcdProbe(false, false, standby + "\n")
                                 : text(excluded.contains("linearizable_read") ? serving : status.isReady(), status));
             case "/readyz/linearizable_read" -> Optional.of(text(status.isReady(), status));
             case "/readyz/serializable_read" -> Optional.of(text(serving, status));
@@ -101,6 +107,14 @@ public record EtcdProbe(boolean good, boolean json, String body) {
                 : reads.apply(read)
                         .thenApply(
                                 done -> done ? this : new EtcdProbe(false, false, "a read has failed or timed out\n"));
+    }
+
+    /** Why load balancers must keep away from a node that serves: another store may have newer data. Empty if they need not. */
+    private static String standbyReason(NodeStatus status, Collection<String> excluded) {
+        if (status.fence() != 0 && !excluded.contains(FENCE)) {
+            return FENCED;
+        }
+        return status.verdict().standsBy() && !excluded.contains(FOLLOWING) ? STANDS_BY : "";
     }
 
     /** Whether the node is a member that does not vote. */

@@ -15,8 +15,9 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** The placements of the members by their ids, and the warnings about them. */
+/** The placements of the members by their ids, and the warnings about them and about a fence. */
 public record PlacementReport(Map<String, Placed> members, List<Alarm> warnings) {
     public static final PlacementReport NONE = new PlacementReport(Map.of(), List.of());
 
@@ -29,8 +30,11 @@ public record PlacementReport(Map<String, Placed> members, List<Alarm> warnings)
         }
         return new PlacementReport(
                 members,
-                status.notices().stream()
-                        .filter(notice -> notice.code().endsWith("_holds_quorum"))
+                Stream.concat(
+                                status.alarms().stream()
+                                        .filter(alarm -> alarm.code().equals("fenced")),
+                                status.notices().stream()
+                                        .filter(notice -> notice.code().endsWith("_holds_quorum")))
                         .toList());
     }
 

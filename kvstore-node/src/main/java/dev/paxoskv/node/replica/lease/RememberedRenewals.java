@@ -70,7 +70,7 @@ final class RememberedRenewals {
     private void check() {
         var _ = service.read(Consistency.LINEARIZABLE).whenComplete((view, _) -> {
             try {
-                if (view != null) {
+                if (view != null && view.fence() == 0) {
                     repeat(notLogged(view.leases()));
                 }
             } finally { // a snapshot may have replaced these leases

@@ -6,6 +6,7 @@ import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.request.Failures;
+import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -106,6 +107,9 @@ final class Renewals {
         var _ = service.read(Consistency.LINEARIZABLE).whenComplete((view, failure) -> {
             if (view == null) {
                 end(batch, null, failure);
+            } else if (view.fence() != 0) {
+                // clients retry without end, and would only fill the log
+                end(batch, new Failure(ErrorCode.FENCED, view.revision()), null);
             } else {
                 log(batch);
             }
@@ -127,7 +131,7 @@ final class Renewals {
             LeaseTable leases = view.leases();
             long renewalsBefore = leases.renewals();
             Map<Long, Long> ttls = ttlsOfSafeLeases(batch.keySet(), leases);
-            if (!logged.isDone() && !ttls.isEmpty()) {
+            if (!logged.isDone() && view.fence() == 0 && !ttls.isEmpty()) {
                 respondEarly(batch, ttls, renewalsBefore);
             }
         });
@@ -210,6 +214,9 @@ final class Renewals {
             batch.values().forEach(renewal -> renewal.complete(ttl.next()));
         } else if (reply instanceof Failure(ErrorCode code, long _) && code == ErrorCode.LEASES_UNAVAILABLE) {
             batch.values().forEach(renewal -> renewal.complete(0L));
+        } else if (reply instanceof Failure(ErrorCode code, long _) && code == ErrorCode.FENCED) {
+            Throwable fenced = new DeniedException(code);
+            batch.values().forEach(renewal -> renewal.completeExceptionally(fenced));
         } else {
             Throwable cause = failure == null ? Failures.overloaded() : failure;
             batch.values().forEach(renewal -> renewal.completeExceptionally(cause));

@@ -21,7 +21,7 @@ public final class AddedData {
             case FollowOperation.ApplyRevisions copy ->
                 !copy.leases().isEmpty() || copy.changes().stream().anyMatch(FollowOperation.Written.class::isInstance);
             case FollowOperation.SetFollowState _, FollowOperation.Report _ -> false;
-            case Operation.OpenSession _, Operation.LeaseOperation _ -> false;
+            case Operation.OpenSession _, Operation.LeaseOperation _, Operation.SetFence _ -> false;
             case Operation.AuthOperation _, Operation.QuotaOperation _, Operation.ClassOperation _ -> false;
         };
     }

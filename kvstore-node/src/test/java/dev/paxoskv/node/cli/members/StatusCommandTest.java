@@ -202,7 +202,7 @@ class StatusCommandTest {
         leader.saysOfItsCluster(status("1", "leader", true));
         follower.saysOfItsCluster(status("2", "follower", true).replace("0.1.0", "9.0.0"));
         follower.answeringTo("GET /api/v1/cluster/status", 200, """
-    {"notices": [{"code": "zone_holds_quorum", "problem": "One zone."}],
+    {"alarms": [], "notices": [{"code": "zone_holds_quorum", "problem": "One zone."}],
      "members": [{"member_id": "00000000000000a2", "placement": {"zone": "east"}}]}
     """);
 

@@ -2,6 +2,7 @@ package dev.paxoskv.node.replica.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -10,6 +11,7 @@ import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
 import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
+import dev.paxoskv.node.statemachine.command.Operation.SetFence;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -27,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests leases with a simulated clock, slow commands and leader changes. No lease expires before its TTL, and a leader
- * change extends it by at most 5 s. The system property {@code lease.seeds} sets the number of seeds.
+ * change extends it by at most 5 s. A fence stops the expiry, and its removal starts each TTL again.
+ * The system property {@code lease.seeds} sets the number of seeds.
  */
 @Tag("ci")
 class LeaseClockTest {
@@ -79,6 +82,8 @@ class LeaseClockTest {
         private final List<Sent> pending = new ArrayList<>();
         private final Map<Long, Expected> leases = new TreeMap<>();
         private final int stepsPerRenewal;
+        private final boolean hasFences;
+        private boolean fenced;
         private long sequence;
         private long now;
         private int leader;
@@ -94,7 +99,8 @@ class LeaseClockTest {
         Run(long seed) {
             random = new Random(seed);
             stepsPerRenewal = random.nextBoolean() ? 4 : 40;
-            log.featureLevel(Limits.LEASE_TIME_LEVEL);
+            hasFences = seed % 3 == 0;
+            log.featureLevel(FeatureLevel.MIGRATION.number());
             apply(new OpenSession(1, 1));
             for (int i = 0; i < MEMBERS; i++) {
                 clocks.add(new LeaseClock(0));
@@ -109,7 +115,11 @@ class LeaseClockTest {
                 for (int member = 0; member < MEMBERS; member++) {
                     observe(member);
                 }
-                if (leader != NO_LEADER && random.nextInt(stepsPerRenewal) == 0) {
+                if (hasFences && leader != NO_LEADER && now > 100_000 && random.nextInt(150) == 0) {
+                    check();
+                    switchFence();
+                }
+                if (!fenced && leader != NO_LEADER && random.nextInt(stepsPerRenewal) == 0) {
                     renew(random.nextLong(20) + 1);
                 }
                 check();
@@ -163,6 +173,12 @@ class LeaseClockTest {
             long ttl = 2 + id;
             apply(table.find(id) == null ? new GrantLease(id, ttl) : new KeepLeases(List.of(id)));
             leases.put(id, new Expected(now + 1000 * ttl, leaderChanges));
+        }
+
+        private void switchFence() {
+            fenced = !fenced;
+            apply(new SetFence(1, fenced));
+            leases.replaceAll((id, _) -> new Expected(now + (fenced ? HOUR : 1000 * (2 + id)), leaderChanges));
         }
 
         private void check() {

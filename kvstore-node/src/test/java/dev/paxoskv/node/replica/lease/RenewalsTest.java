@@ -3,6 +3,7 @@ package dev.paxoskv.node.replica.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
@@ -15,6 +16,7 @@ import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
+import dev.paxoskv.node.statemachine.command.Operation.SetFence;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.ArrayList;
@@ -80,6 +82,22 @@ class RenewalsTest {
         store.answer();
         timer.endPauses();
         assertThat(next).isCompletedWithValue(60L);
+    }
+
+    @Test
+    void aFenceAlsoStopsTheRenewalsThatWaitForASlowLog() {
+        Renewals slow = new Renewals(new LosingWrites(), otherMember, Lease::ttl, timer);
+        CompletableFuture<Long> before = slow.renew(7);
+        store.featureLevel(FeatureLevel.MIGRATION.number());
+        store.write(new SetFence(1, true)).join();
+        slow.remember(List.of(7L), store.applied().leases().renewals());
+        timer.endPauses();
+        assertThat(before).isNotDone();
+
+        assertThat(slow.renew(7).exceptionNow()).hasMessage(ErrorCode.FENCED.message());
+        assertThat(lost).hasSize(1);
+        lost.getFirst().complete(new Reply.Failure(ErrorCode.FENCED, 1));
+        assertThat(before.exceptionNow()).hasMessage(ErrorCode.FENCED.message());
     }
 
     @Test

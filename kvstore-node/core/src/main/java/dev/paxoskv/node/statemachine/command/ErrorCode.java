@@ -88,6 +88,14 @@ public enum ErrorCode {
     USER_WITHOUT_PASSWORD(Status.UNKNOWN, "auth: authentication failed, password was given for no password user"),
     INVALID_TOKEN(Status.UNAUTHENTICATED, "etcdserver: invalid auth token"),
     PERMISSION_DENIED(Status.PERMISSION_DENIED, "etcdserver: permission denied"),
+    FENCED(Status.UNAVAILABLE, "an administrator has fenced this cluster with the alarm CORRUPT, so nothing was done"),
+    INVALID_FENCE(
+            Status.INVALID_ARGUMENT,
+            "the alarm CORRUPT needs an invented member id, such as 1: not 0, not that of a member, and only one at a time"),
+    /** A member of the cluster is down, or runs a version without the fence. */
+    FENCE_UNAVAILABLE(
+            Status.FAILED_PRECONDITION,
+            "the cluster is not fenced, because that needs feature level 16: start or upgrade the other members"),
     FOLLOWING(
             Status.UNAVAILABLE, "this cluster follows an etcd, so nothing was done: write to etcd until the cut-over"),
     SEALED(Status.UNAVAILABLE, "the cut-over from etcd is not finished, so nothing was done: retry"),

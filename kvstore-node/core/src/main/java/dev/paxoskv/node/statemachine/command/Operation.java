@@ -20,6 +20,7 @@ public sealed interface Operation
                 Operation.QuotaOperation,
                 Operation.ClassOperation,
                 Operation.AuthOperation,
+                Operation.SetFence,
                 FollowOperation {
 
     /** The operations that are allowed inside a transaction. */
@@ -301,6 +302,13 @@ public sealed interface Operation
             }
         }
     }
+
+    /**
+     * Sets or removes the fence, which stops all writes, and the renewal and expiry of leases. A repetition changes nothing.
+     *
+     * @param id names the fence, and is not 0. etcd's clients see it as the member id of an alarm
+     */
+    record SetFence(long id, boolean on) implements Operation {}
 
     /** Changes a {@code Quota}. Members with a version without quotas do not know these: see {@link Limits#QUOTA_LEVEL}. */
     sealed interface QuotaOperation extends Operation permits SetQuota, RemoveQuota {

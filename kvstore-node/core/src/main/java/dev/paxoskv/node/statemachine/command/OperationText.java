@@ -44,6 +44,8 @@ public final class OperationText {
                 "set quota of " + text(set.prefix()) + " to " + set.maxKeys() + " keys, " + set.maxBytes() + " bytes";
             case Operation.RemoveQuota(byte[] prefix) -> "remove quota of " + text(prefix);
             case Operation.SetClass(RequestClass rule) -> "set class " + rule.name() + " to " + text(rule);
+            case Operation.SetFence(long id, boolean on) ->
+                (on ? "set" : "remove") + " fence " + Long.toUnsignedString(id);
             case Operation.RemoveClass(String name) -> "remove class " + name;
             case FollowOperation.SetFollowState step ->
                 "set follow state " + step.next().name().toLowerCase(Locale.ROOT) + " in attempt " + step.attempt()

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.statemachine.command;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
@@ -30,6 +31,7 @@ import dev.paxoskv.node.statemachine.command.Operation.RemoveQuota;
 import dev.paxoskv.node.statemachine.command.Operation.RevokePermission;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeRole;
 import dev.paxoskv.node.statemachine.command.Operation.SetClass;
+import dev.paxoskv.node.statemachine.command.Operation.SetFence;
 import dev.paxoskv.node.statemachine.command.Operation.SetQuota;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
@@ -68,6 +70,7 @@ public final class OperationValidator {
             case AuthOperation auth -> checkNames(auth);
             case QuotaOperation quota -> check(quota);
             case SetClass(RequestClass rule) -> rule.problem() == null ? null : ErrorCode.INVALID_CLASS;
+            case SetFence fence -> fence.id() == 0 ? ErrorCode.INVALID_FENCE : null;
             case RemoveClass(String name) -> isShort(name) ? null : ErrorCode.CLASS_NOT_FOUND;
             case ApplyRevisions copy -> checkCopy(copy, limits);
             case Report report ->
@@ -98,6 +101,8 @@ public final class OperationValidator {
         return switch (operation) {
             case FollowOperation _, OnBehalf(Principal _, FollowOperation _)
             when featureLevel < Limits.FOLLOW_LEVEL -> ErrorCode.NOT_FOLLOWING;
+            case SetFence _, OnBehalf(Principal _, SetFence _)
+            when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.FENCE_UNAVAILABLE;
             case ClassOperation _, OnBehalf(Principal _, ClassOperation _)
             when featureLevel < Limits.CLASSES_LEVEL -> ErrorCode.CLASSES_UNAVAILABLE;
             case QuotaOperation _, OnBehalf(Principal _, QuotaOperation _)

@@ -96,6 +96,9 @@ public sealed interface Reply {
     /** A class was set or removed. */
     record ClassReply(long revision) implements Reply {}
 
+    /** The reply to {@link Operation.SetFence}. */
+    record FenceReply(long revision) implements Reply {}
+
     /** The reply to a {@link FollowOperation}. */
     record FollowReply(long revision) implements Reply {}
 

@@ -6,6 +6,7 @@ import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.Reply.CompactReply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
+import dev.paxoskv.node.statemachine.command.Reply.FenceReply;
 import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
@@ -40,6 +41,7 @@ public final class ReplyCodec {
     private static final int QUOTA = 11;
     private static final int CLASS = 12;
     private static final int FOLLOW = 13;
+    private static final int FENCE = 14;
 
     private ReplyCodec() {}
 
@@ -78,6 +80,7 @@ public final class ReplyCodec {
             case QuotaReply(long revision, boolean counted) ->
                 out.putByte(QUOTA).putVarint(revision).putByte(counted ? 1 : 0);
             case FollowReply(long revision) -> out.putByte(FOLLOW).putVarint(revision);
+            case FenceReply(long revision) -> out.putByte(FENCE).putVarint(revision);
             case ClassReply(long revision) -> out.putByte(CLASS).putVarint(revision);
             case Failure(ErrorCode code, long revision) ->
                 out.putByte(FAILURE).putVarint(revision).putBytes(nameOf(code));
@@ -107,6 +110,7 @@ public final class ReplyCodec {
             case AUTH -> new AuthReply(revision, in.getVarint());
             case QUOTA -> new QuotaReply(revision, in.getByte() == 1);
             case FOLLOW -> new FollowReply(revision);
+            case FENCE -> new FenceReply(revision);
             case CLASS -> new ClassReply(revision);
             case FAILURE -> new Failure(readCode(in), revision);
             default -> throw in.damaged("a reply of the unknown kind " + kind);

@@ -5,6 +5,7 @@ import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
 import dev.paxoskv.node.statemachine.command.Reply.CompactReply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
+import dev.paxoskv.node.statemachine.command.Reply.FenceReply;
 import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
@@ -35,6 +36,7 @@ public final class ReplySize {
                     AuthReply _,
                     QuotaReply _,
                     ClassReply _,
+                    FenceReply _,
                     FollowReply _,
                     TokenReply _,
                     SessionReply _,

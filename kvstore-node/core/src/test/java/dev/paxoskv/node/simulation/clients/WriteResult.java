@@ -24,6 +24,7 @@ public record WriteResult(long revision, boolean succeeded) {
             case Reply.LeaseReply lease -> new WriteResult(lease.revision(), true);
             case Reply.AuthReply auth -> new WriteResult(auth.revision(), true);
             case Reply.FollowReply change -> new WriteResult(change.revision(), true);
+            case Reply.FenceReply change -> new WriteResult(change.revision(), true);
             case Reply.ClassReply change -> new WriteResult(change.revision(), true);
             case Reply.QuotaReply quota -> new WriteResult(quota.revision(), true);
             case Reply.SessionReply session -> new WriteResult(session.revision(), true);
