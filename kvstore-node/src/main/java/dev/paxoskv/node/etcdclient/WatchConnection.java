@@ -26,7 +26,6 @@ import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.ssl.SslHandler;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -57,7 +56,7 @@ public final class WatchConnection implements AutoCloseable {
             .frameListener(new Frames())
             .build();
     private final Channel channel;
-    private ByteBuffer frame = ByteBuffer.wrap(END);
+    private final FrameInput input = new FrameInput(this::awaitFrame);
     private int unacknowledged;
 
     /** Sends the request. A read fails if it gets nothing for the time {@code silence}. */
@@ -113,35 +112,12 @@ public final class WatchConnection implements AutoCloseable {
     }
 
     public boolean hasBytes() {
-        return frame.hasRemaining() || !frames.isEmpty();
+        return input.hasBytes() || !frames.isEmpty();
     }
 
     /** Returns the next bytes as a stream of their own, whose reads throw {@link StoreFailure}. */
     public InputStream next(int size) {
-        return new InputStream() {
-            private int left = size;
-
-            @Override
-            public int read() {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-            }
-
-            @Override
-            public int read(byte[] into, int offset, int length) {
-                if (length == 0 || left == 0) {
-                    return length == 0 ? 0 : -1;
-                }
-                if (!frame.hasRemaining()) {
-                    acknowledge(frame.capacity());
-                    frame = ByteBuffer.wrap(awaitFrame());
-                }
-                int count = Math.min(Math.min(length, left), frame.remaining());
-                frame.get(into, offset, count);
-                left -= count;
-                return count;
-            }
-        };
+        return input.next(size);
     }
 
     private byte[] awaitFrame() {
@@ -150,6 +126,7 @@ public final class WatchConnection implements AutoCloseable {
             if (next == null || next.length == 0) {
                 throw member.failure(ended.getNow(Status.DEADLINE_EXCEEDED));
             }
+            acknowledge(next.length);
             return next;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -12,18 +12,20 @@ import dev.paxoskv.etcd.Event;
 import dev.paxoskv.etcd.KeyValue;
 import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.etcd.WatchResponse;
+import dev.paxoskv.node.etcdclient.FrameInput;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -90,17 +92,19 @@ public final class WatchTargets {
                 .isNotInstanceOf(RevisionDecoder.Canceled.class);
     }
 
-    /** Throws {@link NoSuchElementException} at the end of the input. */
+    /** Delivers frames of arbitrary sizes. Throws {@link NoSuchElementException} at the end of the input. */
     private static IntFunction<InputStream> connection(byte[] input) {
         ByteBuffer rest = ByteBuffer.wrap(input);
-        return size -> {
-            if (size > rest.remaining()) {
+        Random cuts = new Random(Arrays.hashCode(input));
+        FrameInput frames = new FrameInput(() -> {
+            if (!rest.hasRemaining()) {
                 throw new NoSuchElementException();
             }
-            byte[] part = new byte[size];
-            rest.get(part);
-            return new ByteArrayInputStream(part);
-        };
+            byte[] frame = new byte[Math.min(rest.remaining(), cuts.nextInt(1, 32))];
+            rest.get(frame);
+            return frame;
+        });
+        return frames::next;
     }
 
     private static List<Revision> readMessage(RevisionDecoder decoder) throws IOException {
