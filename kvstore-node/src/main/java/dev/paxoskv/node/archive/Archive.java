@@ -112,9 +112,13 @@ public final class Archive {
         }
         // Only its execution shows whether a command creates a revision, and a replay cannot go back.
         Replay.Place end = ahead.beforeLastCommand();
+        Replay.Step last = ahead.lastStep();
         long next = ahead.view().revision();
         ahead.close();
-        Replay state = replay(target, workDirectory, _ -> {}, replay -> replay.advanceTo(end));
+        Replay state = replay(target, workDirectory, _ -> {}, replay -> {
+            replay.advanceTo(end);
+            replay.applyPartOf(last, target.revision());
+        });
         if (state.view().revision() != target.revision()) {
             state.close();
             throw insideACommand(target, next);
@@ -140,7 +144,10 @@ public final class Archive {
         }
     }
 
-    /** Returns a state with the keys of a point. It takes one replay where {@link #stateAt} takes two. The caller closes it. */
+    /**
+     * Returns a state with the keys of a point. Read them at the point's revision, because its command may have created later ones
+     * too. It takes one replay where {@link #stateAt} takes two. The caller closes it.
+     */
     public Replay keysAt(PointInTime point, Clock clock, Path workDirectory) throws IOException {
         Points points = new Points(files, catalog, clock);
         Target target = find(points, point);
@@ -171,20 +178,16 @@ public final class Archive {
 
     private static Replay checked(Replay replay, Points points, Target target) {
         long reached = replay.view().revision();
-        if (target.revision() == Target.ANY || target.revision() == reached) {
+        if (target.revision() == Target.ANY || target.revision() <= reached) {
             return replay;
         }
         replay.close();
-        String wanted = "revision " + target.revision();
-        throw reached < target.revision()
-                ? points.beyond(target.window(), wanted, "revision, " + reached)
-                : insideACommand(target, reached);
+        throw points.beyond(target.window(), "revision " + target.revision(), "revision, " + reached);
     }
 
     private static ArchiveException insideACommand(Target target, long reached) {
-        return new ArchiveException(
-                "revision " + target.revision() + " is one of several that one command created, such as the expiry of"
-                        + " leases. The state after that command is revision " + reached);
+        return new ArchiveException("revision " + target.revision()
+                + " is one of several that one expiry of leases created. The state after that is revision " + reached);
     }
 
     /** Returns the newest state, unless the archive may once have had a newer one. The caller closes it. */

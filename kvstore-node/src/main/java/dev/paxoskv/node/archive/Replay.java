@@ -15,14 +15,17 @@ import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.statemachine.CapturedState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Outcome;
+import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -48,6 +51,7 @@ public final class Replay implements AutoCloseable {
     private long commands;
     private int commandsOfSlot;
     private long comparedHashes;
+    private @Nullable Step stoppedAt;
 
     /** Sees each command right after it was applied. */
     interface Observer {
@@ -57,6 +61,9 @@ public final class Replay implements AutoCloseable {
 
     /** A place in the log: after the slots before this one, and after some of its commands. */
     record Place(long slot, int commands) {}
+
+    /** A command that a replay has applied, with the time of its slot. */
+    record Step(Command command, Operation operation, long millis) {}
 
     /** Leaves the applier in the middle of a batch. */
     private static final class Stop extends RuntimeException {
@@ -120,6 +127,39 @@ public final class Replay implements AutoCloseable {
         return new Place(applied, commandsOfSlot - 1);
     }
 
+    /** The command at which an observer ended the replay. */
+    Step lastStep() {
+        return Objects.requireNonNull(stoppedAt);
+    }
+
+    /**
+     * Applies the revisions up to this one, if the next command copies several from etcd. Another replay must have shown that
+     * the whole command succeeds. The leases that it ends stay, because it ends them last.
+     */
+    void applyPartOf(Step next, long revision) {
+        Operation operation =
+                next.operation() instanceof Operation.OnBehalf behalf ? behalf.operation() : next.operation();
+        if (operation instanceof ApplyRevisions all && all.expectedRevision() < revision) {
+            Operation part = new ApplyRevisions(
+                    all.expected(),
+                    all.attempt(),
+                    all.source(),
+                    all.expectedRevision(),
+                    all.leases(),
+                    all.revisions().subList(0, (int) (revision - all.expectedRevision())),
+                    List.of());
+            Command command = next.command();
+            machine.apply(
+                    command.session(),
+                    command.sequence(),
+                    command.lowWaterMark(),
+                    new Operation.OnBehalf(Principal.NODE, part));
+            machine.finishSlot(applied);
+            millis = next.millis();
+            commands++;
+        }
+    }
+
     /** Applies the log up to a slot. Returns false if the observer ended it. */
     boolean advanceTo(long slot, Observer observer) throws IOException {
         EntryApplier.Listener listener = new EntryApplier.Listener() {
@@ -128,6 +168,7 @@ public final class Replay implements AutoCloseable {
                 commands++;
                 commandsOfSlot++;
                 if (!observer.applied(operation, outcome)) {
+                    stoppedAt = new Step(command, operation, millis);
                     throw new Stop();
                 }
             }

@@ -19,7 +19,9 @@ import dev.paxoskv.node.snapshot.FrameSource;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.CapturedState;
+import dev.paxoskv.node.statemachine.ImportedState;
 import dev.paxoskv.node.statemachine.StateMachine;
+import dev.paxoskv.node.statemachine.StateRestorer;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
@@ -45,7 +47,7 @@ public final class ArchivedCluster implements ArchiveSource {
     private static final long SESSION = 7;
 
     private final Genesis genesis;
-    private final StateMachine machine = new StateMachine(new MemoryStateStore(), Limits.DEFAULT);
+    private final StateMachine machine;
     private final EntryApplier applier;
     private final List<Entry> entries = new ArrayList<>();
     private final SortedMap<Long, Long> chainHashes = new TreeMap<>();
@@ -58,6 +60,11 @@ public final class ArchivedCluster implements ArchiveSource {
 
     /** Creates a cluster with an empty log. */
     public ArchivedCluster(Genesis genesis) {
+        this(genesis, new MemoryStateStore());
+    }
+
+    private ArchivedCluster(Genesis genesis, MemoryStateStore store) {
+        machine = new StateMachine(store, Limits.DEFAULT);
         this.genesis = genesis;
         applier = new EntryApplier(
                 machine, genesis, new TreeMap<>(), command -> OperationCodec.decode(command.payload()));
@@ -65,9 +72,24 @@ public final class ArchivedCluster implements ArchiveSource {
 
     /** Creates a cluster that accepts writes. */
     public static ArchivedCluster withId(long id) {
+        return on(new MemoryStateStore(), id);
+    }
+
+    /** Creates an empty copy of an etcd. */
+    static ArchivedCluster following() {
+        MemoryStateStore restored = new MemoryStateStore();
+        new ImportedState().complete(StateRestorer.following(restored.sink()), Limits.DEFAULT, 0, 1, 0);
+        return on(restored, 1);
+    }
+
+    private static ArchivedCluster on(MemoryStateStore store, long id) {
         Member only = new Member(new MemberId(1), "n1", Member.Role.VOTER, "n1:3000", "n1:4000", "n1:5000");
-        ArchivedCluster cluster = new ArchivedCluster(new Genesis(
-                new ClusterId(id), 8, new Configuration(1, List.of(only), List.of(), Envelope.PROTOCOL_VERSION)));
+        ArchivedCluster cluster = new ArchivedCluster(
+                new Genesis(
+                        new ClusterId(id),
+                        8,
+                        new Configuration(1, List.of(only), List.of(), Envelope.PROTOCOL_VERSION)),
+                store);
         cluster.write(new Operation.OpenSession(1, 1));
         return cluster;
     }

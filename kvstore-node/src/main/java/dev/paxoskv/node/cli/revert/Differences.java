@@ -115,7 +115,7 @@ final class Differences {
             undone = changesOf(before + 1, archive, isOwn, clock, work);
         }
         try (Replay state = archive.keysAt(point, clock, work)) {
-            revision = state.view().revision();
+            revision = revisionIn(state);
             compare(keys(state.view()), undone == null ? this::pass : undone.filter(this::pass));
             finish(undone == null ? state.view().times().timeOf(revision) : undone.millis());
         }
@@ -126,7 +126,7 @@ final class Differences {
         try (LastValues last = new LastValues(selection, work, this::warn)) {
             OptionalLong written;
             try (Replay state = archive.keysAt(point, clock, work)) {
-                revision = state.view().revision();
+                revision = revisionIn(state);
                 written = state.view().times().timeOf(revision);
                 Difference.between(keys(state.view()), client.keys(selection, null), each -> {
                     if (each.after() == null) {
@@ -238,10 +238,16 @@ final class Differences {
         console.err().println("warning: " + text);
     }
 
+    private long revisionIn(Replay state) {
+        return point instanceof PointInTime.Revision(long wanted)
+                ? wanted
+                : state.view().revision();
+    }
+
     private Iterator<KeyValue> keys(ReadView state) {
         return new PagedKeys<>(selection.start(), start -> {
-            RangeReply page =
-                    (RangeReply) state.page(Range.of(start, selection.end()).withLimit(KEYS_AT_ONCE));
+            RangeReply page = (RangeReply) state.page(
+                    Range.of(start, selection.end()).withRevision(revision).withLimit(KEYS_AT_ONCE));
             List<KeyValue> keys = page.kvs();
             return new PagedKeys.Page<>(
                     keys, page.more() ? Keys.successor(keys.getLast().key()) : null);
