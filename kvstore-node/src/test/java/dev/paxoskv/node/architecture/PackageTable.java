@@ -42,6 +42,7 @@ final class PackageTable {
                             "paxos.standing",
                             "apply",
                             "paxos.model",
+                            "paxos.message",
                             "paxos",
                             "statemachine",
                             "storage",
@@ -50,7 +51,17 @@ final class PackageTable {
                             "codec",
                             "feature")),
             // a client of a cluster: writes the continuous archive, and replays it
-            entry("archive", Set.of("apply", "input", "paxos.model", "statemachine", "storage", "snapshot", "codec")),
+            entry(
+                    "archive",
+                    Set.of(
+                            "apply",
+                            "input",
+                            "paxos.model",
+                            "paxos.message",
+                            "statemachine",
+                            "storage",
+                            "snapshot",
+                            "codec")),
             entry("archive.s3", Set.of("archive", "tls")),
             entry("archive.encryption", Set.of("input")),
             entry("archive.location", Set.of("archive", "archive.s3", "archive.encryption", "storage", "snapshot")),
