@@ -133,6 +133,7 @@ public final class ChangeLog {
         return reply instanceof Reply.QuotaReply quota
                 ? quota.counted() || operation instanceof Operation.RemoveQuota
                 : reply instanceof Reply.ClassReply
+                        || (reply instanceof Reply.FollowReply && operation instanceof FollowOperation.ReplaceUsers)
                         || (reply instanceof Reply.AuthReply && !(operation instanceof Operation.AddTokenKey));
     }
 

@@ -15,6 +15,7 @@ import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
+import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Written;
@@ -35,6 +36,7 @@ public final class FollowCodec {
                         .setPhase(phase(step.next()))
                         .setFinalRevision(step.finalRevision()));
             case ApplyRevisions copy -> out.setApply(copy(copy));
+            case ReplaceUsers users -> out.setReplaceUsers(CopiedUsersCodec.encode(users));
             case Report report -> out.setReport(report(report)).setMillis(report.millis());
         };
     }
@@ -44,6 +46,7 @@ public final class FollowCodec {
         return switch (in.getRequestCase()) {
             case SET_STATE -> step(in.getSetState());
             case APPLY -> copy(in.getApply());
+            case REPLACE_USERS -> CopiedUsersCodec.decode(in.getReplaceUsers());
             case REPORT -> report(in.getReport(), in.getMillis());
             case REQUEST_NOT_SET -> throw new MalformedException("a request of a follower is empty");
         };

@@ -44,7 +44,7 @@ public final class OperationCodec {
     /** The first version that can follow an etcd. */
     private static final int FOLLOW_VERSION = 6;
 
-    /** The first version with a fence. */
+    /** The first version with a fence, and with copied users. */
     private static final int FENCE_VERSION = 7;
 
     private OperationCodec() {}
@@ -85,6 +85,8 @@ public final class OperationCodec {
                         .setFence(FenceOp.newBuilder().setId(id).setOn(on));
             case Operation.ClassOperation change ->
                 out.setVersion(CLASSES_VERSION).setRequestClass(ClassCodec.encode(change));
+            case FollowOperation.ReplaceUsers users ->
+                out.setVersion(FENCE_VERSION).setFollow(FollowCodec.encode(users));
             case FollowOperation follow -> out.setVersion(FOLLOW_VERSION).setFollow(FollowCodec.encode(follow));
             case Operation.OnBehalf(Principal principal, Operation inner) -> {
                 LogCommand.Builder command = message(inner);

@@ -209,6 +209,7 @@ final class Access {
     private static boolean isAudited(Operation operation) {
         return operation instanceof FollowOperation
                 ? operation instanceof FollowOperation.SetFollowState
+                        || operation instanceof FollowOperation.ReplaceUsers
                 : isProtected(operation) || operation instanceof Compact;
     }
 

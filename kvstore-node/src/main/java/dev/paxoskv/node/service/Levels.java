@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -35,6 +36,7 @@ final class Levels {
             return switch (failure.code()) {
                 // a new cluster is ready a moment before it reaches this level by itself
                 case LEASES_UNAVAILABLE, AUTH_UNAVAILABLE, QUOTAS_UNAVAILABLE -> again(Stamp.LEVEL, write);
+                case COPIED_USERS_UNAVAILABLE -> again(FeatureLevel.MIGRATION.number(), write);
                 case LARGE_REQUESTS_UNAVAILABLE -> {
                     CompletableFuture<Reply> second = again(Limits.LARGE_REQUESTS_LEVEL, write);
                     waits.accept(second);

@@ -1,6 +1,9 @@
 package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Account;
+import dev.paxoskv.node.statemachine.command.FollowOperation.AuthVersion;
+import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -15,6 +18,7 @@ import dev.paxoskv.node.statemachine.command.Operation.RevokeRole;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Permission;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,6 +60,42 @@ final class AuthTable {
             case RevokePermission revoke -> revokePermission(revoke);
             case AddTokenKey(byte[] key) -> addTokenKey(key);
         };
+    }
+
+    /** Takes over etcd's users, and returns like {@link #execute}. Logins stay valid unless their password has changed. */
+    @Nullable ErrorCode replace(ReplaceUsers copy) {
+        AuthVersion version = copy.version();
+        ErrorCode error = check(copy);
+        if (error != null || !version.isAfter(new AuthVersion(state.revision(), state.isEnabled()))) {
+            return error;
+        }
+        TreeMap<String, Role> roles = new TreeMap<>();
+        copy.roles().forEach((name, permissions) -> roles.put(name, Role.imported(name, permissions)));
+        TreeMap<String, User> users = new TreeMap<>();
+        copy.users().forEach((name, account) -> {
+            User old = state.user(name);
+            long credential = old != null && Arrays.equals(old.password(), account.password())
+                    ? old.credential()
+                    : version.revision();
+            users.put(name, new User(name, account.password(), credential, account.roles(), roles));
+        });
+        state = new AuthState(version.enabled(), version.revision(), users, roles, state.tokenKeys());
+        return null;
+    }
+
+    private static @Nullable ErrorCode check(ReplaceUsers copy) {
+        if (copy.users().size() > MAX_USERS) {
+            return ErrorCode.TOO_MANY_USERS;
+        }
+        if (copy.roles().size() > MAX_ROLES) {
+            return ErrorCode.TOO_MANY_ROLES;
+        }
+        if (copy.roles().values().stream().anyMatch(permissions -> permissions.size() > MAX_PERMISSIONS)) {
+            return ErrorCode.TOO_MANY_PERMISSIONS;
+        }
+        Account root = copy.users().get(AuthState.ROOT);
+        boolean hasAdministrator = root != null && root.roles().contains(AuthState.ROOT);
+        return copy.version().enabled() && !hasAdministrator ? ErrorCode.INVALID_AUTH_MANAGEMENT : null;
     }
 
     private @Nullable ErrorCode enable() {

@@ -6,10 +6,12 @@ import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
+import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Written;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.StateHash;
 import dev.paxoskv.node.statemachine.store.StateStore;
@@ -24,13 +26,15 @@ final class FollowCommands {
     private final StateStore store;
     private final Revisions revisions;
     private final LeaseTable leases;
+    private final AuthTable auth;
     private final StateHash chain;
     private FollowState state = FollowState.NEVER;
 
-    FollowCommands(StateStore store, Revisions revisions, LeaseTable leases, StateHash chain) {
+    FollowCommands(StateStore store, Revisions revisions, LeaseTable leases, AuthTable auth, StateHash chain) {
         this.store = store;
         this.revisions = revisions;
         this.leases = leases;
+        this.auth = auth;
         this.chain = chain;
     }
 
@@ -70,10 +74,14 @@ final class FollowCommands {
         FollowState next = switch (operation) {
             case SetFollowState step -> state.after(step, revisions.current());
             case ApplyRevisions copy -> state.after(copy, revisions.current());
+            case ReplaceUsers users -> state.isCopying() && users.source() == state.source() ? state : null;
             case Report report -> state.with(report);
         };
         if (next == null) {
             return ErrorCode.FOLLOW_CONFLICT;
+        }
+        if (operation instanceof ReplaceUsers users) {
+            return replace(users);
         }
         ErrorCode error = operation instanceof ApplyRevisions copy ? apply(copy) : null;
         if (error == null && !next.equals(state)) {
@@ -82,6 +90,14 @@ final class FollowCommands {
             if (next.isLive()) {
                 leases.outdateMeasuredTimes(); // no lease has a deadline yet, so each TTL starts after this command
             }
+        }
+        return error;
+    }
+
+    private @Nullable ErrorCode replace(ReplaceUsers users) {
+        ErrorCode error = auth.replace(users);
+        if (error == null) {
+            chain.add(AuthTableCodec.encode(auth.state(), new BinaryWriter()).toBytes());
         }
         return error;
     }

@@ -46,12 +46,10 @@ public final class ImportedState {
      */
     public void addRole(String name, Collection<Permission> permissions) {
         requireRoom("roles", roles.size(), AuthTable.MAX_ROLES);
-        List<Permission> sorted = permissions.stream()
-                .filter(permission -> !permission.keys().isEmpty())
-                .sorted(Permission.ORDER)
-                .toList();
-        requireRoom("permissions of the role \"" + name + "\"", sorted.size() - 1, AuthTable.MAX_PERMISSIONS);
-        roles.put(name, new Role(name, sorted));
+        Role role = Role.imported(name, permissions);
+        requireRoom(
+                "permissions of the role \"" + name + "\"", role.permissions().size() - 1, AuthTable.MAX_PERMISSIONS);
+        roles.put(name, role);
     }
 
     /**
@@ -96,9 +94,16 @@ public final class ImportedState {
                 revision,
                 compactRevision == 0 ? Revisions.NEVER : compactRevision,
                 new StateHash(limits.fingerprint()).value());
-        AuthState auth = new AuthState(loginRequired, authRevision, users, roles, List.of());
+
         BinaryWriter others = LeaseTableCodec.encode(new SessionTable(limits), leases);
         SavedState.put(
-                sink::putMeta, counters, AuthTableCodec.encode(auth, others).toBytes());
+                sink::putMeta,
+                counters,
+                AuthTableCodec.encode(authState(), others).toBytes());
+    }
+
+    /** Returns the users and roles that were added. */
+    public AuthState authState() {
+        return new AuthState(loginRequired, authRevision, new TreeMap<>(users), new TreeMap<>(roles), List.of());
     }
 }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.statemachine.command.Permission;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -14,6 +15,16 @@ public record Role(String name, List<Permission> permissions) {
 
     public Role {
         permissions = List.copyOf(permissions);
+    }
+
+    /** Returns a role of another system, without the permissions that name no key. */
+    static Role imported(String name, Collection<Permission> permissions) {
+        return new Role(
+                name,
+                permissions.stream()
+                        .filter(permission -> !permission.keys().isEmpty())
+                        .sorted(Permission.ORDER)
+                        .toList());
     }
 
     /** The permissions that users have through this role: all for {@link AuthState#ROOT}. */

@@ -65,7 +65,7 @@ public final class StateMachine {
         this.limits = limits;
         chain = new StateHash(limits.fingerprint());
         revisions = new Revisions(store, chain, leases, quotas);
-        follow = new FollowCommands(store, revisions, leases, chain);
+        follow = new FollowCommands(store, revisions, leases, auth, chain);
         fence = new Fence(leases, chain);
         executor = new CommandExecutor(store, revisions, leases, auth, quotas, classes, follow, fence, limits);
         sessions = new SessionTable(limits);

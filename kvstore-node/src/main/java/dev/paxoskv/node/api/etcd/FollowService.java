@@ -5,7 +5,9 @@ import dev.paxoskv.etcd.FollowGrpc;
 import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.FollowStatus;
 import dev.paxoskv.etcd.FollowStatusRequest;
+import dev.paxoskv.etcd.ReplaceUsersRequest;
 import dev.paxoskv.etcd.SetFollowStateRequest;
+import dev.paxoskv.node.codec.CopiedUsersCodec;
 import dev.paxoskv.node.codec.FollowCodec;
 import dev.paxoskv.node.codec.MalformedException;
 import dev.paxoskv.node.codec.UnknownCommandException;
@@ -49,6 +51,11 @@ final class FollowService extends FollowGrpc.FollowImplBase {
     @Override
     public void report(FollowReport request, StreamObserver<FollowStatus> observer) {
         execute(() -> FollowCodec.report(request, System.currentTimeMillis()), observer);
+    }
+
+    @Override
+    public void replaceUsers(ReplaceUsersRequest request, StreamObserver<FollowStatus> observer) {
+        execute(() -> CopiedUsersCodec.decode(request), observer);
     }
 
     private void execute(Supplier<FollowOperation> request, StreamObserver<FollowStatus> observer) {

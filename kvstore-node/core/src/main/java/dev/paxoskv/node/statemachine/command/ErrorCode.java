@@ -102,6 +102,9 @@ public enum ErrorCode {
     NOT_FOLLOWING(Status.FAILED_PRECONDITION, "this cluster is live, and follows no etcd"),
     FOLLOW_CONFLICT(Status.FAILED_PRECONDITION, "the state of following does not allow this: read the status"),
     INVALID_FOLLOW_REQUEST(Status.INVALID_ARGUMENT, "the request of the follower is malformed"),
+    COPIED_USERS_UNAVAILABLE(
+            Status.FAILED_PRECONDITION,
+            "copying etcd's changed users needs feature level 16: start or upgrade all members"),
     COPY_DIFFERS(Status.INVALID_ARGUMENT, "the revisions do not fit the stored keys"),
     /** The cluster is below {@link Limits#LARGE_REQUESTS_LEVEL}. Never the result of a command in the log. */
     LARGE_REQUESTS_UNAVAILABLE(

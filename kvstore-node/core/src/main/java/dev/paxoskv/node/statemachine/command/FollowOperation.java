@@ -1,6 +1,7 @@
 package dev.paxoskv.node.statemachine.command;
 
 import java.util.List;
+import java.util.SortedMap;
 
 /** An operation of a cluster that follows an etcd. Members know these from {@link Limits#FOLLOW_LEVEL} on. */
 @SuppressWarnings("ArrayRecordComponent") // changes are never compared
@@ -42,6 +43,29 @@ public sealed interface FollowOperation extends Operation {
         /** The changes of all revisions. */
         public List<Change> changes() {
             return revisions.stream().flatMap(List::stream).toList();
+        }
+    }
+
+    /**
+     * Replaces all users and roles with those of etcd, unless the cluster has these or newer ones. It needs feature level 16.
+     *
+     * @param source the cluster id of etcd
+     * @param roles the permissions of each role
+     */
+    record ReplaceUsers(
+            long source,
+            AuthVersion version,
+            SortedMap<String, List<Permission>> roles,
+            SortedMap<String, Account> users)
+            implements FollowOperation {}
+
+    /** A user of etcd: the hash of the password, which is empty if there is none, and the names of the roles. */
+    record Account(byte[] password, List<String> roles) {}
+
+    /** Orders the states of etcd's users. Each change raises the revision, except for enabling authentication. */
+    record AuthVersion(long revision, boolean enabled) {
+        public boolean isAfter(AuthVersion other) {
+            return revision > other.revision || (revision == other.revision && enabled && !other.enabled);
         }
     }
 

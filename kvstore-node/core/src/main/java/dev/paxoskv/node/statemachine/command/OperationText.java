@@ -52,6 +52,10 @@ public final class OperationText {
                         + ", final revision " + step.finalRevision();
             case FollowOperation.ApplyRevisions copy ->
                 "apply " + copy.revisions().size() + " revisions of etcd after " + copy.expectedRevision();
+            case FollowOperation.ReplaceUsers copy ->
+                "copy " + copy.users().size() + " users and " + copy.roles().size()
+                        + " roles of etcd, with authentication "
+                        + (copy.version().enabled() ? "enabled" : "disabled");
             case FollowOperation.Report report -> "report of follower, lag " + report.lagMillis() + " ms";
             case Operation.OpenSession open ->
                 "open session of member " + Long.toHexString(open.memberId()) + ", incarnation " + open.incarnation();

@@ -4,6 +4,7 @@ import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
+import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Written;
@@ -72,6 +73,10 @@ public final class OperationValidator {
             case SetClass(RequestClass rule) -> rule.problem() == null ? null : ErrorCode.INVALID_CLASS;
             case SetFence fence -> fence.id() == 0 ? ErrorCode.INVALID_FENCE : null;
             case RemoveClass(String name) -> isShort(name) ? null : ErrorCode.CLASS_NOT_FOUND;
+            case ReplaceUsers copy ->
+                malformedIf(copy.source() == 0
+                        || copy.version().revision() < 1
+                        || copy.users().containsKey(""));
             case ApplyRevisions copy -> checkCopy(copy, limits);
             case Report report ->
                 malformedIf((report.sourceRevision()
@@ -103,6 +108,8 @@ public final class OperationValidator {
             when featureLevel < Limits.FOLLOW_LEVEL -> ErrorCode.NOT_FOLLOWING;
             case SetFence _, OnBehalf(Principal _, SetFence _)
             when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.FENCE_UNAVAILABLE;
+            case ReplaceUsers _, OnBehalf(Principal _, ReplaceUsers _)
+            when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.COPIED_USERS_UNAVAILABLE;
             case ClassOperation _, OnBehalf(Principal _, ClassOperation _)
             when featureLevel < Limits.CLASSES_LEVEL -> ErrorCode.CLASSES_UNAVAILABLE;
             case QuotaOperation _, OnBehalf(Principal _, QuotaOperation _)
