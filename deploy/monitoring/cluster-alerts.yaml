@@ -357,3 +357,13 @@ spec:
             summary: The cut-over to PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is not finished
             description: The cluster {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} is sealed, and its etcd may reject writes too. Repeat the cut-over, or abort it.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvcutoverstalls
+        - alert: PaxosKVCutoverIncomplete
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster) (paxoskv_follow_incomplete{paxoskv_dev_cluster!=""}) > 0
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: Copied leases do not expire in PaxosKV cluster {{ $labels.paxoskv_dev_cluster }}
+            description: The cluster {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} has no proof that its etcd has stopped. Stop etcd, and run paxoskv follow complete.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvcutoverincomplete

@@ -7,19 +7,26 @@ import dev.paxoskv.etcd.CopiedDelete;
 import dev.paxoskv.etcd.CopiedLease;
 import dev.paxoskv.etcd.CopiedPut;
 import dev.paxoskv.etcd.CopiedRevision;
+import dev.paxoskv.etcd.CutoverEvidence;
+import dev.paxoskv.etcd.EtcdSurvey;
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.SetFollowStateRequest;
+import dev.paxoskv.etcd.SurveyedMember;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Evidence;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Written;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
+import dev.paxoskv.node.statemachine.command.Survey;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.PUT;
 import java.util.List;
 
 /** Converts the messages of {@code follow.proto}, for the client port and the log. It fails like {@link OperationCodec}. */
@@ -35,6 +42,12 @@ public final class FollowCodec {
                         .setExpectedAttempt(step.attempt())
                         .setPhase(phase(step.next()))
                         .setFinalRevision(step.finalRevision()));
+            case Evidence seen ->
+                out.setEvidence(CutoverEvidence.newBuilder()
+                        .setAttempt(seen.attempt())
+                        .setSurvey(survey(seen.survey()))
+                        .setDisarmed(seen.disarmed())
+                        .setStopped(seen.stopped()));
             case ApplyRevisions copy -> out.setApply(copy(copy));
             case ReplaceUsers users -> out.setReplaceUsers(CopiedUsersCodec.encode(users));
             case Report report -> out.setReport(report(report)).setMillis(report.millis());
@@ -45,6 +58,7 @@ public final class FollowCodec {
         UnknownFieldCheck.require(in, "request of a follower");
         return switch (in.getRequestCase()) {
             case SET_STATE -> step(in.getSetState());
+            case EVIDENCE -> evidence(in.getEvidence());
             case APPLY -> copy(in.getApply());
             case REPLACE_USERS -> CopiedUsersCodec.decode(in.getReplaceUsers());
             case REPORT -> report(in.getReport(), in.getMillis());
@@ -161,6 +175,35 @@ public final class FollowCodec {
                 in.getComparedRevision(),
                 in.getFailure(),
                 in.getSourceCompactRevision());
+    }
+
+    public static Evidence evidence(CutoverEvidence in) {
+        EtcdSurvey survey = in.getSurvey();
+        UnknownFieldCheck.require(in, "evidence of a cut-over");
+        UnknownFieldCheck.require(survey, "survey of etcd");
+        List<Survey.Member> members =
+                survey.getMembersList().stream().map(FollowCodec::member).toList();
+        return new Evidence(
+                in.getAttempt(),
+                new Survey(survey.getHost(), members, List.copyOf(survey.getClientAddressesList())),
+                in.getDisarmed(),
+                in.getStopped());
+    }
+
+    private static Survey.Member member(SurveyedMember in) {
+        UnknownFieldCheck.require(in, "member of etcd");
+        return new Survey.Member(in.getId(), List.copyOf(in.getClientUrlsList()), List.copyOf(in.getOwnUrlsList()));
+    }
+
+    public static EtcdSurvey.Builder survey(Survey survey) {
+        EtcdSurvey.Builder out =
+                EtcdSurvey.newBuilder().setHost(survey.host()).addAllClientAddresses(survey.clientAddresses());
+        survey.members()
+                .forEach(member -> out.addMembers(SurveyedMember.newBuilder()
+                        .setId(member.id())
+                        .addAllClientUrls(member.clientUrls())
+                        .addAllOwnUrls(member.ownUrls())));
+        return out;
     }
 
     public static FollowPhase phase(Phase phase) {

@@ -13,6 +13,7 @@ import dev.paxoskv.node.paxos.model.Payload;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
+import jakarta.ws.rs.PUT;
 
 /**
  * Converts the state machine's operations to and from the payload of log commands: versioned protobuf,
@@ -87,6 +88,7 @@ public final class OperationCodec {
                 out.setVersion(CLASSES_VERSION).setRequestClass(ClassCodec.encode(change));
             case FollowOperation.ReplaceUsers users ->
                 out.setVersion(FENCE_VERSION).setFollow(FollowCodec.encode(users));
+            case FollowOperation.Evidence seen -> out.setVersion(FENCE_VERSION).setFollow(FollowCodec.encode(seen));
             case FollowOperation follow -> out.setVersion(FOLLOW_VERSION).setFollow(FollowCodec.encode(follow));
             case Operation.OnBehalf(Principal principal, Operation inner) -> {
                 LogCommand.Builder command = message(inner);

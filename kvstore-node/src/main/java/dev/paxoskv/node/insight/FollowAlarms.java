@@ -17,8 +17,22 @@ public final class FollowAlarms {
 
     /** What needs an administrator. Every user sees these, so they quote nothing of the follower. */
     public static List<Alarm> of(FollowState state, long nowMillis) {
-        if (state.isLive()) {
+        if (state.isLive() && !state.cutover().holdsLeases()) {
             return List.of();
+        }
+        if (state.cutover().disarmed()) {
+            return List.of(Alarm.critical(
+                    "follow_disarmed",
+                    "Somebody has disarmed the alarm that fenced etcd, so etcd may have writes that this cluster lacks.",
+                    state.isLive()
+                            ? "Stop etcd, keep its data, and run paxoskv follow complete."
+                            : "Move the clients back, and run paxoskv follow abort."));
+        }
+        if (state.isLive()) {
+            return List.of(Alarm.warning(
+                    "follow_incomplete",
+                    "The cut-over from etcd is not complete, so no copied lease expires, and a dead owner keeps its lock.",
+                    "Stop etcd for good, and run paxoskv follow complete."));
         }
         if (state.phase() == Phase.SEALED) {
             return List.of(Alarm.warning(

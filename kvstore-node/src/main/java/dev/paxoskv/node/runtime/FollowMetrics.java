@@ -8,11 +8,14 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToDoubleFunction;
 
-/** The gauges of a cluster that follows an etcd. All are 0 once it is live, which ends their alerts. */
+/** The gauges of a cluster that follows an etcd. All are 0 once the cut-over is complete, which ends their alerts. */
 record FollowMetrics(MeterRegistry registry, ReplicatedStore store) {
     private static final double MILLIS = 1000;
 
     void register() {
+        Gauge.builder("paxoskv.follow.incomplete", () -> holdsLeases() ? 1 : 0)
+                .description("1 while the cluster is live, and holds the copied leases until etcd has stopped")
+                .register(registry);
         gauge("paxoskv.follow.active", "1 until the cluster has taken over from etcd", _ -> 1);
         gauge("paxoskv.follow.sealed", "1 during a cut-over", state -> state.phase() == Phase.SEALED ? 1 : 0);
         gauge("paxoskv.follow.failed", "1 if the copy of etcd is unusable", state -> state.hasFailed() ? 1 : 0);
@@ -32,6 +35,11 @@ record FollowMetrics(MeterRegistry registry, ReplicatedStore store) {
                 "paxoskv.follow.comparison.timestamp.seconds",
                 "When both stores were last found equal",
                 state -> state.comparedMillis() / MILLIS);
+    }
+
+    private boolean holdsLeases() {
+        ReadView view = store.applied();
+        return view != null && view.follow().cutover().holdsLeases();
     }
 
     private void gauge(String name, String description, ToDoubleFunction<FollowState> value) {

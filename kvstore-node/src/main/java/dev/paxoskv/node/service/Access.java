@@ -81,6 +81,16 @@ final class Access {
         return state == null ? FollowState.NEVER : state.follow();
     }
 
+    /** Waits like a write for the end of a cut-over, and fails unless the cluster is live then. */
+    CompletableFuture<?> awaitLive(RequestContext request) {
+        return sealed.awaitEnd(request).thenRun(() -> {
+            ErrorCode rejection = follow().rejection();
+            if (rejection != null) {
+                throw new StoreException(rejection, 0);
+            }
+        });
+    }
+
     Turns turns() {
         return turns;
     }
@@ -209,6 +219,7 @@ final class Access {
     private static boolean isAudited(Operation operation) {
         return operation instanceof FollowOperation
                 ? operation instanceof FollowOperation.SetFollowState
+                        || operation instanceof FollowOperation.Evidence
                         || operation instanceof FollowOperation.ReplaceUsers
                 : isProtected(operation) || operation instanceof Compact;
     }

@@ -54,12 +54,24 @@ public final class Leases {
     /** Renews a lease. Completes with its whole life in seconds, or 0 if it does not exist. */
     public CompletableFuture<Long> renew(RequestContext request, long id) {
         if (!access.node().auth().isEnabled()) {
-            return keeper.renew(id);
+            return renewOnceLive(request, id);
         }
         return access.state(request, Consistency.STALE).thenCompose(view -> {
             view.authorization().require(new KeepLeases(List.of(id)));
-            return keeper.renew(id);
+            return renewOnceLive(request, id);
         });
+    }
+
+    /** Until the cluster is live, etcd owns the leases: after an abort, it would know nothing of a renewal that was confirmed here. */
+    private CompletableFuture<Long> renewOnceLive(RequestContext request, long id) {
+        ReadView state = access.node().applied();
+        if (state != null && state.follow().isLive()) {
+            return keeper.renew(id);
+        }
+        return access.node()
+                .read(Consistency.LINEARIZABLE)
+                .thenComposeAsync(_ -> access.awaitLive(request), request.thread())
+                .thenCompose(_ -> keeper.renew(id));
     }
 
     /** Looks up a lease. Its keys need the right to read them. */

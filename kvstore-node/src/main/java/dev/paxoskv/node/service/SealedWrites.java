@@ -52,6 +52,11 @@ final class SealedWrites {
         });
     }
 
+    /** Completes when the cluster is not sealed, or when a write would give up. */
+    CompletableFuture<?> awaitEnd(RequestContext request) {
+        return isSealed.getAsBoolean() ? request.await(join()) : CompletableFuture.completedFuture(true);
+    }
+
     private synchronized CompletableFuture<Boolean> join() {
         if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(false);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.SetFollowStateRequest;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import java.util.ArrayList;
@@ -241,7 +242,8 @@ final class CutoverSimulation {
                     defect == Defect.CHANGE_IGNORES_ATTEMPT ? current.attempt() : request.getExpectedAttempt(),
                     FollowOperation.Phase.valueOf(request.getPhase().name()),
                     ignoresRecord ? current.finalRevision() : request.getFinalRevision());
-            state = Objects.requireNonNullElse(state.after(step, copy.revision()), state);
+            state = Objects.requireNonNullElse(
+                    state.after(step, copy.revision(), FeatureLevel.MIGRATION.number()), state);
             return new Stage(FollowPhase.valueOf(state.phase().name()), state.attempt(), state.finalRevision());
         }
 

@@ -131,6 +131,10 @@ final class CommandExecutor implements TxnPlan.Executor {
             case Compact compact -> compact(compact);
             case TokenWrite write -> write(write);
             case LeaseTime measured when fence.isSet() || !follow.state().isLive() -> passWithoutDeadlines(measured);
+            case LeaseTime measured -> {
+                follow.releaseLeases();
+                yield leaseCommands.execute(measured, featureLevel);
+            }
             case LeaseOperation lease -> leaseCommands.execute(lease, featureLevel);
             case AuthOperation change -> change(change);
             case QuotaOperation change -> change(change);
@@ -149,7 +153,7 @@ final class CommandExecutor implements TxnPlan.Executor {
     }
 
     private Reply change(FollowOperation change) {
-        ErrorCode error = follow.execute(change);
+        ErrorCode error = follow.execute(change, featureLevel);
         return error == null ? new FollowReply(revisions.current()) : failure(error);
     }
 

@@ -5,7 +5,7 @@ import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
-import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Evidence;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
@@ -51,7 +51,7 @@ final class FollowCommands {
         if (state.isLive() || !changesTheCopy(operation)) {
             return null;
         }
-        return state.phase() == Phase.SEALED ? ErrorCode.SEALED : ErrorCode.FOLLOWING;
+        return state.rejection();
     }
 
     private static boolean changesTheCopy(Operation operation) {
@@ -67,13 +67,15 @@ final class FollowCommands {
     }
 
     /** Executes a command. Returns why it failed, and changes nothing then; null if it succeeded. */
-    @Nullable ErrorCode execute(FollowOperation operation) {
-        if (state.isLive()) {
+    @Nullable ErrorCode execute(FollowOperation operation, int featureLevel) {
+        boolean wasLive = state.isLive();
+        if (wasLive && !(operation instanceof Evidence && state.cutover().holdsLeases())) {
             return ErrorCode.NOT_FOLLOWING;
         }
         FollowState next = switch (operation) {
-            case SetFollowState step -> state.after(step, revisions.current());
-            case ApplyRevisions copy -> state.after(copy, revisions.current());
+            case SetFollowState step -> state.after(step, revisions.current(), featureLevel);
+            case Evidence seen -> state.after(seen);
+            case ApplyRevisions copy -> state.after(copy, revisions.current(), featureLevel);
             case ReplaceUsers users -> state.isCopying() && users.source() == state.source() ? state : null;
             case Report report -> state.with(report);
         };
@@ -87,8 +89,8 @@ final class FollowCommands {
         if (error == null && !next.equals(state)) {
             state = next;
             chain.add(FollowStateCodec.encode(next).toBytes());
-            if (next.isLive()) {
-                leases.outdateMeasuredTimes(); // no lease has a deadline yet, so each TTL starts after this command
+            if (next.isLive() && !wasLive) {
+                takeOverLeases();
             }
         }
         return error;
@@ -100,6 +102,20 @@ final class FollowCommands {
             chain.add(AuthTableCodec.encode(auth.state(), new BinaryWriter()).toBytes());
         }
         return error;
+    }
+
+    private void takeOverLeases() {
+        leases.outdateMeasuredTimes(); // no lease has a deadline yet, so each TTL starts after this command
+        if (state.cutover().holdsLeases()) {
+            leases.holdAll();
+        }
+    }
+
+    /** Runs whenever lease time passes, so it also covers the restored snapshot of a cluster that held leases. */
+    void releaseLeases() {
+        if (!state.cutover().holdsLeases()) {
+            leases.releaseHeld();
+        }
     }
 
     private @Nullable ErrorCode apply(ApplyRevisions copy) {

@@ -1,6 +1,9 @@
 package dev.paxoskv.node.statemachine;
 
+import dev.paxoskv.node.feature.FeatureLevel;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Evidence;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
@@ -24,15 +27,16 @@ public record FollowState(
         long source,
         long authRevision,
         Report report,
-        long comparedMillis) {
+        long comparedMillis,
+        CutoverState cutover) {
     private static final Report NO_REPORT = new Report(0, 0, 0, List.of(), 0, "", 0);
 
     /** The state of a cluster that has never followed. */
-    public static final FollowState NEVER = new FollowState(Phase.LIVE, 0, 0, 0, 0, NO_REPORT, 0);
+    public static final FollowState NEVER = new FollowState(Phase.LIVE, 0, 0, 0, 0, NO_REPORT, 0, CutoverState.NONE);
 
     /** Returns the state after the restore of a snapshot of etcd. */
     public static FollowState following(long authRevision) {
-        return new FollowState(Phase.FOLLOWING, 0, 0, 0, authRevision, NO_REPORT, 0);
+        return new FollowState(Phase.FOLLOWING, 0, 0, 0, authRevision, NO_REPORT, 0, CutoverState.NONE);
     }
 
     public boolean isLive() {
@@ -44,12 +48,28 @@ public record FollowState(
         return !isLive() && finalRevision == 0;
     }
 
+    /** Returns why the writes and renewals of clients are not served; null if they are. */
+    public @Nullable ErrorCode rejection() {
+        return switch (phase) {
+            case LIVE -> null;
+            case FOLLOWING -> ErrorCode.FOLLOWING;
+            case SEALED -> ErrorCode.SEALED;
+        };
+    }
+
     public boolean hasFailed() {
         return !report.failure().isEmpty();
     }
 
     /** Returns the state after a step at a revision of the store; null if the step is not possible. */
-    public @Nullable FollowState after(SetFollowState step, long revision) {
+    public @Nullable FollowState after(SetFollowState step, long revision, int featureLevel) {
+        FollowState next = after(step, revision);
+        return next != null && next.phase != phase && remembers(featureLevel)
+                ? next.with(cutover.entering(next.phase))
+                : next;
+    }
+
+    private @Nullable FollowState after(SetFollowState step, long revision) {
         if (isLive() || step.expected() != phase || step.attempt() != attempt) {
             return null;
         }
@@ -59,19 +79,44 @@ public record FollowState(
         boolean knowsRecord = step.finalRevision() == finalRevision;
         return switch (step.next()) {
             case SEALED -> step.finalRevision() == revision && !hasFailed() ? in(phase, attempt, revision) : null;
-            case LIVE -> knowsRecord && finalRevision != 0 ? in(Phase.LIVE, attempt, finalRevision) : null;
+            case LIVE ->
+                knowsRecord && finalRevision != 0 && !cutover.disarmed()
+                        ? in(Phase.LIVE, attempt, finalRevision)
+                        : null;
             case FOLLOWING -> knowsRecord ? in(Phase.FOLLOWING, attempt, 0) : null;
         };
     }
 
     /** The same for revisions, whatever they contain. */
-    @Nullable FollowState after(ApplyRevisions copy, long revision) {
+    @Nullable FollowState after(ApplyRevisions copy, long revision, int featureLevel) {
         boolean isExpected = copy.expected() == phase
                 && copy.attempt() == attempt
                 && (copy.revisions().isEmpty() || copy.expectedRevision() == revision);
         return isExpected && isCopying() && (source == 0 || source == copy.source())
-                ? new FollowState(phase, attempt, finalRevision, copy.source(), authRevision, report, comparedMillis)
+                ? new FollowState(
+                        phase,
+                        attempt,
+                        finalRevision,
+                        copy.source(),
+                        authRevision,
+                        report,
+                        comparedMillis,
+                        remembers(featureLevel) ? cutover.with(copy) : cutover)
                 : null;
+    }
+
+    /** The same for evidence, which counts only in its own attempt. */
+    public @Nullable FollowState after(Evidence seen) {
+        boolean isPossible = (!seen.disarmed() || phase != Phase.FOLLOWING) && (!seen.stopped() || isLive());
+        return seen.attempt() == attempt && isPossible ? with(cutover.with(seen)) : null;
+    }
+
+    private static boolean remembers(int featureLevel) {
+        return featureLevel >= FeatureLevel.MIGRATION.number();
+    }
+
+    private FollowState with(CutoverState next) {
+        return new FollowState(phase, attempt, finalRevision, source, authRevision, report, comparedMillis, next);
     }
 
     /** Merges a report. A follower that starts again must not make the cluster forget anything. */
@@ -86,7 +131,14 @@ public record FollowState(
                 hasFailed() ? report.failure() : next.failure(),
                 Math.max(report.sourceCompacted(), next.sourceCompacted()));
         return new FollowState(
-                phase, attempt, finalRevision, source, authRevision, merged, compared ? next.millis() : comparedMillis);
+                phase,
+                attempt,
+                finalRevision,
+                source,
+                authRevision,
+                merged,
+                compared ? next.millis() : comparedMillis,
+                cutover);
     }
 
     /** Returns the state of a store whose revision was raised, so that it no longer continues that of etcd. */
@@ -97,6 +149,6 @@ public record FollowState(
     }
 
     private FollowState in(Phase next, long nextAttempt, long recorded) {
-        return new FollowState(next, nextAttempt, recorded, source, authRevision, report, comparedMillis);
+        return new FollowState(next, nextAttempt, recorded, source, authRevision, report, comparedMillis, cutover);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
+import dev.paxoskv.node.statemachine.command.Survey;
 import dev.paxoskv.node.statemachine.store.BinaryReader;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import java.util.ArrayList;
@@ -13,6 +14,9 @@ import java.util.List;
 final class FollowStateCodec {
     /** The first byte; the tables use other ones. */
     private static final int WITH_FOLLOWING = 21;
+
+    /** Added to the phase if a {@link CutoverState} follows. Without one, the bytes are those of feature level 15. */
+    private static final int WITH_CUTOVER = 0x10;
 
     private static final List<Phase> PHASES = List.of(Phase.LIVE, Phase.FOLLOWING, Phase.SEALED);
 
@@ -34,22 +38,46 @@ final class FollowStateCodec {
 
     static BinaryWriter encode(FollowState state) {
         Report report = state.report();
+        boolean hasCutover = !state.cutover().equals(CutoverState.NONE);
         BinaryWriter out = new BinaryWriter()
                 .putByte(WITH_FOLLOWING)
-                .putByte(PHASES.indexOf(state.phase()))
+                .putByte(PHASES.indexOf(state.phase()) | (hasCutover ? WITH_CUTOVER : 0))
                 .putVarint(state.attempt())
                 .putVarint(state.finalRevision())
                 .putFixed(state.source())
                 .putVarint(state.authRevision())
                 .putVarint(report.millis())
                 .putVarint(report.sourceRevision())
-                .putVarint(report.lagMillis())
-                .putVarint(report.obstacles().size());
-        report.obstacles().forEach(text -> out.putBytes(text.getBytes(UTF_8)));
-        return out.putVarint(report.comparedRevision())
+                .putVarint(report.lagMillis());
+        put(out, report.obstacles());
+        out.putVarint(report.comparedRevision())
                 .putBytes(report.failure().getBytes(UTF_8))
                 .putVarint(report.sourceCompacted())
                 .putVarint(state.comparedMillis());
+        if (hasCutover) {
+            put(out, state.cutover());
+        }
+        return out;
+    }
+
+    private static void put(BinaryWriter out, CutoverState state) {
+        Survey survey = state.survey();
+        out.putBytes(survey.host().getBytes(UTF_8)).putVarint(survey.members().size());
+        for (Survey.Member member : survey.members()) {
+            out.putFixed(member.id());
+            put(out, member.clientUrls());
+            put(out, member.ownUrls());
+        }
+        put(out, survey.clientAddresses());
+        out.putByte(state.disarmed() ? 1 : 0)
+                .putByte(state.holdsLeases() ? 1 : 0)
+                .putVarint(state.mostPuts())
+                .putVarint(state.mostPutBytes());
+    }
+
+    private static void put(BinaryWriter out, List<String> texts) {
+        out.putVarint(texts.size());
+        texts.forEach(text -> out.putBytes(text.getBytes(UTF_8)));
     }
 
     static Decoded decode(byte[] bytes) {
@@ -58,7 +86,8 @@ final class FollowStateCodec {
         }
         BinaryReader in = new BinaryReader(bytes, "state of following");
         in.getByte();
-        int phase = in.getByte();
+        int head = in.getByte();
+        int phase = head & ~WITH_CUTOVER;
         if (phase < 0 || phase >= PHASES.size()) {
             throw in.damaged("an unknown phase");
         }
@@ -69,10 +98,25 @@ final class FollowStateCodec {
                 in.getFixed(),
                 in.getVarint(),
                 report(in),
-                in.getVarint());
+                in.getVarint(),
+                head == phase ? CutoverState.NONE : cutover(in));
         byte[] others = in.getBytes();
         in.requireEnd();
         return new Decoded(state, others);
+    }
+
+    private static CutoverState cutover(BinaryReader in) {
+        String host = new String(in.getBytes(), UTF_8);
+        List<Survey.Member> members = new ArrayList<>();
+        for (int left = in.getCount(); left > 0; left--) {
+            members.add(new Survey.Member(in.getFixed(), texts(in), texts(in)));
+        }
+        return new CutoverState(
+                new Survey(host, members, texts(in)),
+                in.getByte() != 0,
+                in.getByte() != 0,
+                in.getVarint(),
+                in.getVarint());
     }
 
     private static Report report(BinaryReader in) {

@@ -21,6 +21,9 @@ public record Lease(long id, long ttl, long renewal, long deadline, LeaseRows ro
     /** The deadline of a lease that was granted or renewed since the leader last measured the time. */
     static final long UNDATED = Long.MAX_VALUE;
 
+    /** The deadline of a lease that etcd may still renew. It is never reached, and a renewal keeps it. */
+    static final long HELD = UNDATED - 1;
+
     private static final long MILLIS = 1000;
 
     /** The objects around a key in a list and in an answer. */
@@ -51,11 +54,15 @@ public record Lease(long id, long ttl, long renewal, long deadline, LeaseRows ro
 
     /** The remaining time at a moment of the lease time, in milliseconds. Zero or less if it is about to expire. */
     public long remaining(long time) {
-        return isDated() ? deadline - time : ttl * MILLIS;
+        return deadline < HELD ? deadline - time : ttl * MILLIS;
     }
 
     boolean isDated() {
         return deadline != UNDATED;
+    }
+
+    Lease held() {
+        return new Lease(id, ttl, renewal, HELD, rows);
     }
 
     Lease dated(long time) {

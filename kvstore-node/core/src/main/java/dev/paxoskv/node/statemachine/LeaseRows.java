@@ -130,8 +130,17 @@ public final class LeaseRows {
         return queue(UNDATED);
     }
 
+    /** The last of the {@link #dated} leases, whose deadline is {@link Lease#HELD}. */
+    Stream<Lease> held() {
+        return queue(row(DATED, Lease.HELD, NO_BYTES), startOf(DATED + 1));
+    }
+
     private Stream<Lease> queue(int kind) {
-        return scan(startOf(kind), startOf(kind + 1), row -> Objects.requireNonNull(find(numberAt(row, HEAD_BYTES))));
+        return queue(startOf(kind), startOf(kind + 1));
+    }
+
+    private Stream<Lease> queue(byte[] from, byte[] to) {
+        return scan(from, to, row -> Objects.requireNonNull(find(numberAt(row, HEAD_BYTES))));
     }
 
     /** The number of leases in both queues. */

@@ -167,8 +167,21 @@ public final class LeaseTable {
         return lease;
     }
 
-    void renew(Lease lease) {
-        grant(lease.id(), lease.ttl());
+    synchronized void renew(Lease lease) {
+        Lease renewed = grant(lease.id(), lease.ttl());
+        if (lease.deadline() == Lease.HELD) {
+            put(renewed.held());
+        }
+    }
+
+    /** Keeps the current leases, of which none has a deadline yet, from expiring. Later grants are not affected. */
+    synchronized void holdAll() {
+        rows.undated().forEachOrdered(lease -> put(lease.held()));
+    }
+
+    /** Gives each held lease its whole TTL. */
+    synchronized void releaseHeld() {
+        rows.held().forEachOrdered(lease -> grant(lease.id(), lease.ttl()));
     }
 
     /** Adds a lease, or replaces the one with its id. */

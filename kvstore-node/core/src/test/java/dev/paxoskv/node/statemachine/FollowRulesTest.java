@@ -2,10 +2,12 @@ package dev.paxoskv.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Evidence;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
@@ -19,6 +21,7 @@ import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
 import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
+import dev.paxoskv.node.statemachine.command.Survey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -194,6 +197,67 @@ class FollowRulesTest {
         assertSurvivesARestart();
 
         assertThat(List.of(keysAt(103_000), keysAt(112_999), keysAt(113_000))).containsExactly(1L, 1L, 0L);
+    }
+
+    private void sealAtLevel16() {
+        copy.machine().featureLevel(FeatureLevel.MIGRATION.number());
+        passes(to(Phase.SEALED, 0));
+        passes(to(Phase.SEALED, view().revision()));
+    }
+
+    @Test
+    void onlyCopiedLeasesAreHeldUntilEtcdHasStopped() {
+        passes(next(List.of(new GrantLease(1, 10)), List.of(List.of(written("a", 1, 2, 1))), List.of()));
+        sealAtLevel16();
+        Evidence stopped = new Evidence(1, Survey.NONE, false, true);
+        fails(stopped, ErrorCode.FOLLOW_CONFLICT);
+        passes(to(Phase.LIVE, 2));
+        copy.apply(new GrantLease(2, 10));
+        copy.apply(new Put(new byte[1], NONE, 2, false, false, false));
+        copy.apply(new Operation.KeepLeases(List.of(1L, 2L)));
+        assertThat(List.of(keysAt(0), keysAt(10_000), keysAt(100_000))).containsExactly(2L, 1L, 1L);
+        assertThat(view().leases().all())
+                .extracting(lease -> lease.remaining(100_000))
+                .containsExactly(10_000L);
+        assertSurvivesARestart();
+
+        LeaseTime measuredBefore = new LeaseTime(101_000, view().leases().renewals());
+        passes(stopped);
+        copy.apply(measuredBefore);
+        assertThat(List.of(keysAt(103_000), keysAt(112_999), keysAt(113_000))).containsExactly(1L, 1L, 0L);
+        fails(stopped, ErrorCode.NOT_FOLLOWING);
+    }
+
+    @Test
+    void aDisarmedFenceEndsOnlyItsOwnAttempt() {
+        Survey survey = new Survey("host", List.of(new Survey.Member(-1, List.of("a"), List.of("b"))), List.of("c"));
+        Evidence disarmed = new Evidence(1, survey, true, false);
+        sealAtLevel16();
+        fails(
+                new Evidence(1, new Survey("x".repeat(301), List.of(), List.of()), false, false),
+                ErrorCode.INVALID_FOLLOW_REQUEST);
+        passes(disarmed);
+        passes(to(Phase.SEALED, 1));
+        assertSurvivesARestart();
+        fails(to(Phase.LIVE, 1), ErrorCode.FOLLOW_CONFLICT);
+
+        passes(to(Phase.FOLLOWING, 1));
+        fails(disarmed, ErrorCode.FOLLOW_CONFLICT);
+        sealAtLevel16();
+        fails(disarmed, ErrorCode.FOLLOW_CONFLICT);
+        passes(to(Phase.LIVE, 1));
+        assertThat(view().follow().cutover().survey()).isEqualTo(survey);
+    }
+
+    @Test
+    void remembersTheLargestRevisionOnlyFromLevel16On() {
+        passes(next(written("long key", 0, 2, 1)));
+        assertThat(view().follow().cutover()).isEqualTo(CutoverState.NONE);
+        fails(new Evidence(0, Survey.NONE, false, false), ErrorCode.EVIDENCE_UNAVAILABLE);
+        copy.machine().featureLevel(FeatureLevel.MIGRATION.number());
+        passes(next(written("a", 0, 3, 1), written("bb", 0, 3, 1), deleted("long key", "", 0, 0)));
+        passes(next(written("c", 0, 4, 1)));
+        assertThat(view().follow().cutover()).isEqualTo(new CutoverState(Survey.NONE, false, false, 2, 3));
     }
 
     private long keysAt(long time) {

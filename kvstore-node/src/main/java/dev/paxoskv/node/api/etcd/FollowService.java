@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.etcd;
 
 import dev.paxoskv.etcd.ApplyRevisionsRequest;
+import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.FollowGrpc;
 import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.FollowStatus;
@@ -15,6 +16,7 @@ import dev.paxoskv.node.service.Following;
 import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
 
@@ -26,11 +28,13 @@ final class FollowService extends FollowGrpc.FollowImplBase {
     private final Following following;
     private final Calls.Kind requests;
     private final int maxRequestBytes;
+    private final RequestSize largest;
 
     FollowService(Calls calls) {
         following = calls.services().following();
         requests = calls.of("follow");
-        maxRequestBytes = calls.services().largestRequest().messageBytes() - COMMAND_BYTES;
+        largest = calls.services().largestRequest();
+        maxRequestBytes = largest.messageBytes() - COMMAND_BYTES;
     }
 
     @Override
@@ -56,6 +60,11 @@ final class FollowService extends FollowGrpc.FollowImplBase {
     @Override
     public void replaceUsers(ReplaceUsersRequest request, StreamObserver<FollowStatus> observer) {
         execute(() -> CopiedUsersCodec.decode(request), observer);
+    }
+
+    @Override
+    public void remember(CutoverEvidence request, StreamObserver<FollowStatus> observer) {
+        execute(() -> FollowCodec.evidence(request), observer);
     }
 
     private void execute(Supplier<FollowOperation> request, StreamObserver<FollowStatus> observer) {
@@ -85,6 +94,13 @@ final class FollowService extends FollowGrpc.FollowImplBase {
                 .setComparisonAgeMillis(age(state.comparedMillis()))
                 .setHistoryMillis(Math.max(0, age(status.historySinceMillis())))
                 .setMaxRequestBytes(maxRequestBytes)
+                .setSurvey(FollowCodec.survey(state.cutover().survey()))
+                .setDisarmed(state.cutover().disarmed())
+                .setHoldsLeases(state.cutover().holdsLeases())
+                .setMostPuts(state.cutover().mostPuts())
+                .setMostPutBytes(state.cutover().mostPutBytes())
+                .setMaxTxnOps(largest.operations())
+                .setMaxWriteBytes(largest.bytes())
                 .build();
     }
 

@@ -20,7 +20,10 @@ public final class AddedData {
             case Operation.OnBehalf(Principal _, Operation inner) -> isIn(inner);
             case FollowOperation.ApplyRevisions copy ->
                 !copy.leases().isEmpty() || copy.changes().stream().anyMatch(FollowOperation.Written.class::isInstance);
-            case FollowOperation.SetFollowState _, FollowOperation.Report _, FollowOperation.ReplaceUsers _ -> false;
+            case FollowOperation.SetFollowState _,
+                    FollowOperation.Evidence _,
+                    FollowOperation.Report _,
+                    FollowOperation.ReplaceUsers _ -> false;
             case Operation.OpenSession _, Operation.LeaseOperation _, Operation.SetFence _ -> false;
             case Operation.AuthOperation _, Operation.QuotaOperation _, Operation.ClassOperation _ -> false;
         };

@@ -105,6 +105,9 @@ public enum ErrorCode {
     COPIED_USERS_UNAVAILABLE(
             Status.FAILED_PRECONDITION,
             "copying etcd's changed users needs feature level 16: start or upgrade all members"),
+    EVIDENCE_UNAVAILABLE(
+            Status.FAILED_PRECONDITION,
+            "the record of a cut-over needs feature level 16: start or upgrade all members"),
     COPY_DIFFERS(Status.INVALID_ARGUMENT, "the revisions do not fit the stored keys"),
     /** The cluster is below {@link Limits#LARGE_REQUESTS_LEVEL}. Never the result of a command in the log. */
     LARGE_REQUESTS_UNAVAILABLE(

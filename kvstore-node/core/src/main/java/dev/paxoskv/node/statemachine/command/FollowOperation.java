@@ -1,5 +1,6 @@
 package dev.paxoskv.node.statemachine.command;
 
+import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -68,6 +69,15 @@ public sealed interface FollowOperation extends Operation {
             return revision > other.revision || (revision == other.revision && enabled && !other.enabled);
         }
     }
+
+    /**
+     * What a cut-over has seen in an attempt. Members know it from feature level 16 on.
+     *
+     * @param survey replaces the recorded one, unless it is {@link Survey#NONE}
+     * @param disarmed etcd's fence was broken, so the attempt must not go live
+     * @param stopped etcd cannot renew leases any more
+     */
+    record Evidence(long attempt, Survey survey, boolean disarmed, boolean stopped) implements FollowOperation {}
 
     /** A part of a revision. */
     sealed interface Change {

@@ -56,6 +56,9 @@ public final class OperationText {
                 "copy " + copy.users().size() + " users and " + copy.roles().size()
                         + " roles of etcd, with authentication "
                         + (copy.version().enabled() ? "enabled" : "disabled");
+            case FollowOperation.Evidence seen ->
+                "record evidence in attempt " + seen.attempt() + (seen.disarmed() ? ", etcd is disarmed" : "")
+                        + (seen.stopped() ? ", etcd has stopped" : "");
             case FollowOperation.Report report -> "report of follower, lag " + report.lagMillis() + " ms";
             case Operation.OpenSession open ->
                 "open session of member " + Long.toHexString(open.memberId()) + ", incarnation " + open.incarnation();

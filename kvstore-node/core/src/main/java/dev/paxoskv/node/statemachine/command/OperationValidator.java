@@ -4,6 +4,7 @@ import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
+import dev.paxoskv.node.statemachine.command.FollowOperation.Evidence;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
@@ -77,6 +78,7 @@ public final class OperationValidator {
                 malformedIf(copy.source() == 0
                         || copy.version().revision() < 1
                         || copy.users().containsKey(""));
+            case Evidence seen -> malformedIf(!seen.survey().fits());
             case ApplyRevisions copy -> checkCopy(copy, limits);
             case Report report ->
                 malformedIf((report.sourceRevision()
@@ -110,6 +112,8 @@ public final class OperationValidator {
             when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.FENCE_UNAVAILABLE;
             case ReplaceUsers _, OnBehalf(Principal _, ReplaceUsers _)
             when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.COPIED_USERS_UNAVAILABLE;
+            case Evidence _, OnBehalf(Principal _, Evidence _)
+            when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.EVIDENCE_UNAVAILABLE;
             case ClassOperation _, OnBehalf(Principal _, ClassOperation _)
             when featureLevel < Limits.CLASSES_LEVEL -> ErrorCode.CLASSES_UNAVAILABLE;
             case QuotaOperation _, OnBehalf(Principal _, QuotaOperation _)

@@ -204,8 +204,12 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case TOO_MANY_REQUESTS -> none(429, name, "this node has too many unfinished writes; try again later");
             case REPLY_TOO_LARGE, TOO_MANY_KEYS -> none(400, name, code.message());
             case FOLLOWING, SEALED -> none(503, "not_serving", code.message());
-            case NOT_FOLLOWING, FOLLOW_CONFLICT, INVALID_FOLLOW_REQUEST, COPIED_USERS_UNAVAILABLE, COPY_DIFFERS ->
-                badRequest(code.message());
+            case NOT_FOLLOWING,
+                    FOLLOW_CONFLICT,
+                    INVALID_FOLLOW_REQUEST,
+                    EVIDENCE_UNAVAILABLE,
+                    COPIED_USERS_UNAVAILABLE,
+                    COPY_DIFFERS -> badRequest(code.message());
             case FENCED, FENCE_UNAVAILABLE -> none(503, "not_serving", code.message());
             case INVALID_FENCE -> badRequest(code.message());
             case TOKEN_CONFLICT -> none(409, name, code.message());
