@@ -68,6 +68,13 @@ public final class StoreFailure extends RuntimeException {
                 || says("not supported for learner");
     }
 
+    /** Returns whether the member rejects the credentials or the request itself, so that repeating it is useless. */
+    public boolean isPermanent() {
+        return code == Status.Code.PERMISSION_DENIED
+                || says("etcdserver: permission denied")
+                || (code == Status.Code.INVALID_ARGUMENT && !says("revision of auth store is old"));
+    }
+
     public boolean isCompacted() {
         return says("required revision has been compacted");
     }

@@ -19,6 +19,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.netty.channel.EventLoopGroup;
+import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +74,11 @@ public final class StoreMember {
             token = null;
             return send(with(identity(options)), method, request, options);
         }
+    }
+
+    /** Begins to download a snapshot, at up to 25 MB/s. The caller closes the stream. */
+    public InputStream downloadSnapshot() {
+        return new SnapshotDownload(this, with(identity(within(access.timeout()))), access.timeout());
     }
 
     /** Logs in again, for a connection of the caller. Returns an empty token if none is needed. */

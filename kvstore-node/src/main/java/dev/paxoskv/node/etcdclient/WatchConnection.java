@@ -24,30 +24,31 @@ import io.netty.handler.codec.http2.Http2FrameAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /**
  * The bytes that a member of etcd sends on a watch. One message holds up to 1,000 revisions, which can be more than a gigabyte,
- * and gRPC's library delivers only whole messages. So this speaks HTTP/2, whose window limits the bytes that wait here. Used by
- * one thread.
+ * and gRPC's library delivers only whole messages. So this speaks HTTP/2, whose window limits the bytes that wait in memory.
+ * Further ones wait in a file, because etcd stops its writes to reread the history for a watcher that has fallen behind. Used
+ * by one thread.
  */
 public final class WatchConnection implements AutoCloseable {
     private static final int WINDOW = 4 << 20;
     private static final int STREAM = 3;
-    private static final byte[] END = {};
+    private static final long SPOOLED_BYTES = 256 << 20;
 
     private final StoreMember member;
     private final Duration silence;
-    private final BlockingQueue<byte[]> frames = new LinkedBlockingQueue<>();
+    private final Spool frames;
     private final CompletableFuture<Status> ended = new CompletableFuture<>();
     private final Http2ConnectionHandler http = new Http2ConnectionHandlerBuilder()
             .server(false)
@@ -60,7 +61,9 @@ public final class WatchConnection implements AutoCloseable {
     private int unacknowledged;
 
     /** Sends the request. A read fails if it gets nothing for the time {@code silence}. */
-    public WatchConnection(StoreMember member, WatchRequest request, EventLoopGroup threads, Duration silence) {
+    public WatchConnection(
+            StoreMember member, WatchRequest request, EventLoopGroup threads, Duration silence, Path workDirectory) {
+        frames = new Spool(workDirectory, WINDOW / 4, SPOOLED_BYTES);
         this.member = member;
         this.silence = silence;
         URI address = member.address();
@@ -112,7 +115,17 @@ public final class WatchConnection implements AutoCloseable {
     }
 
     public boolean hasBytes() {
-        return input.hasBytes() || !frames.isEmpty();
+        return input.hasBytes() || frames.isReady();
+    }
+
+    /** Returns whether etcd has had to keep bytes back, because the file is full. */
+    public boolean hasOverflowed() {
+        return frames.hasOverflowed();
+    }
+
+    /** Ends the watch in etcd. Reads fail after the bytes that have arrived. */
+    public void hangUp() {
+        var _ = channel.close();
     }
 
     /** Returns the next bytes as a stream of their own, whose reads throw {@link StoreFailure}. */
@@ -122,12 +135,14 @@ public final class WatchConnection implements AutoCloseable {
 
     private byte[] awaitFrame() {
         try {
-            byte[] next = frames.poll(nanosLeft(silence), TimeUnit.NANOSECONDS);
-            if (next == null || next.length == 0) {
+            Spool.Chunk next = frames.take(nanosLeft(silence));
+            if (next == null) {
                 throw member.failure(ended.getNow(Status.DEADLINE_EXCEEDED));
             }
-            acknowledge(next.length);
-            return next;
+            acknowledge(next.fromFile() ? 0 : next.bytes().length);
+            return next.bytes();
+        } catch (IOException e) {
+            throw member.failure(Status.UNAVAILABLE.withCause(e));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw member.failure(Status.CANCELLED);
@@ -160,13 +175,14 @@ public final class WatchConnection implements AutoCloseable {
 
     private void end(Status status) {
         if (ended.complete(status)) {
-            frames.add(END);
+            frames.finish();
         }
     }
 
     @Override
     public void close() {
-        var _ = channel.close();
+        hangUp();
+        frames.close();
     }
 
     private final class Sender extends ChannelInboundHandlerAdapter {
@@ -205,10 +221,8 @@ public final class WatchConnection implements AutoCloseable {
     private final class Frames extends Http2FrameAdapter {
         @Override
         public int onDataRead(ChannelHandlerContext context, int stream, ByteBuf data, int padding, boolean last) {
-            if (data.isReadable()) {
-                frames.add(ByteBufUtil.getBytes(data));
-            }
-            return padding;
+            boolean inFile = data.isReadable() && frames.add(ByteBufUtil.getBytes(data));
+            return padding + (inFile ? data.readableBytes() : 0);
         }
 
         @Override

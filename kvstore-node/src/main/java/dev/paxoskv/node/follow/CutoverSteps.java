@@ -1,6 +1,7 @@
 package dev.paxoskv.node.follow;
 
 import dev.paxoskv.node.follow.FollowException.Kind;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,7 +27,12 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
         this.maxPause = maxPause;
         this.timeout = timeout;
         this.progress = progress;
-        revisions = new RevisionCopy(obstacles.source(), obstacles.target(), timeout);
+        revisions = new RevisionCopy(
+                obstacles.source(),
+                obstacles.target(),
+                timeout,
+                Path.of(System.getProperty("java.io.tmpdir")),
+                progress);
         leases = new LeaseCopy(obstacles.source(), obstacles.target());
     }
 
@@ -36,12 +42,14 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
         Obstacles.warnings(obstacles.target().usableStatus())
                 .forEach(warning -> progress.accept("warning: " + warning));
         obstacles.source().requireRoot();
+        revisions.catchUpUsers(following);
         refuse(obstacles.all());
         revisions.catchUp(following);
-        revisions.disconnect();
+
         progress.accept("comparing all keys, while etcd still accepts writes");
         new Comparisons(obstacles.source(), obstacles.target(), progress).next(KeyComparison.Pace.NONE);
         leases.poll(following);
+        revisions.catchUpUsers(following);
         refuse(obstacles.all()); // minutes may have passed
         for (int round = 1; !prepared; round++) {
             long start = System.nanoTime();

@@ -4,6 +4,7 @@ import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.scope.RepeatedTasks;
+import io.grpc.Context;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,9 @@ public final class Follower {
     /** The cluster has all that etcd had at this time. Before the first round ends, it is the start. */
     private volatile long currentAt = System.nanoTime();
 
+    /** Contains the running requests of all tasks. */
+    private volatile Context.CancellableContext requests = Context.ROOT.withCancellation();
+
     private volatile boolean hasCaughtUp;
     private volatile long sourceRevision;
     private volatile long sourceCompactRevision;
@@ -57,10 +61,11 @@ public final class Follower {
 
     /** Returns when the cluster is live. Fails if trying again cannot help. */
     public void run(RevisionCopy revisions) {
-        repeat("copy revisions", ROUND, SECOND.multipliedBy(2), whileFollowing(stage -> copy(revisions, stage)));
-        repeat("copy leases", SECOND, REPORTS, whileFollowing(this::copyLeases));
-        repeat("compare", SECOND, Duration.ofMinutes(1), whileFollowing(_ -> compare()));
-        repeat("check the stores", REPORTS, REPORTS, whileFollowing(this::check));
+        repeat("copy revisions", ROUND, SECOND.multipliedBy(2), () -> copyOrRest(revisions));
+        repeat("read the phase", ROUND, SECOND, this::cancelUnlessFollowing);
+        repeat("copy leases", SECOND, REPORTS, () -> whileFollowing(this::copyLeases));
+        repeat("compare", SECOND, Duration.ofMinutes(1), () -> whileFollowing(_ -> compare()));
+        repeat("check the stores", REPORTS, REPORTS, () -> whileFollowing(this::check));
         repeat("report", SECOND, SECOND, this::report);
         try {
             tasks.await();
@@ -68,6 +73,8 @@ public final class Follower {
             tasks.stop();
             reportExit(fatal);
             throw fatal;
+        } finally {
+            tasks.stop();
         }
     }
 
@@ -82,22 +89,44 @@ public final class Follower {
         });
     }
 
-    private Runnable whileFollowing(Consumer<Stage> task) {
-        return () -> {
-            Stage stage = target.stage();
-            try {
-                if (stage.isFollowing()) {
-                    task.accept(stage);
-                } else if (stage.isLive()) {
-                    tasks.finish();
-                }
-            } catch (FollowException | StoreFailure failure) {
-                // a cut-over rejects the requests of this process, and may take etcd away
-                if (target.stage().equals(stage)) {
-                    throw failure;
-                }
+    /** A cut-over takes each request and each stream in etcd for a client that was left behind. */
+    private void cancelUnlessFollowing() {
+        if (!target.stage().isFollowing()) {
+            Context.CancellableContext running = requests;
+            requests = Context.ROOT.withCancellation();
+            running.close();
+        }
+    }
+
+    /** Returns false if a cut-over has prevented or ended the task. */
+    private boolean whileFollowing(Consumer<Stage> task) {
+        Context cancelable = requests;
+        Stage stage = target.stage();
+        try {
+            if (stage.isFollowing()) {
+                cancelable.run(() -> task.accept(stage));
+                return true;
             }
-        };
+            if (stage.isLive()) {
+                tasks.finish();
+            }
+        } catch (FollowException | StoreFailure failure) {
+            // a cut-over rejects the requests of this process, and may take etcd away
+            if (target.stage().equals(stage)) {
+                throw failure;
+            }
+        }
+        return false;
+    }
+
+    private void copyOrRest(RevisionCopy revisions) {
+        try {
+            if (!whileFollowing(stage -> copy(revisions, stage))) {
+                revisions.disconnect();
+            }
+        } catch (StoreFailure failure) {
+            throw failure.isPermanent() ? FollowException.of(failure) : failure;
+        }
     }
 
     private void copy(RevisionCopy revisions, Stage stage) {

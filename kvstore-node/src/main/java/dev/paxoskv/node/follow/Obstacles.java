@@ -5,14 +5,10 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
-import dev.paxoskv.etcd.AuthGrpc;
-import dev.paxoskv.etcd.AuthStatusRequest;
-import dev.paxoskv.etcd.AuthStatusResponse;
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.FollowStatus;
 import dev.paxoskv.etcd.MaintenanceGrpc;
-import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.input.Times;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,17 +43,10 @@ public record Obstacles(Source source, Target target, RestClient client) {
         source.alarms().stream()
                 .filter(alarm -> !source.isFence(alarm))
                 .forEach(alarm -> found.add("etcd has " + describe(alarm)));
-        AuthStatusResponse theirs = authentication(source.store());
-        if (Math.max(1, theirs.getAuthRevision()) != target.status().getSourceAuthRevision()
-                || theirs.getEnabled() != authentication(target.store()).getEnabled()) {
-            found.add("etcd's users, roles or authentication have changed. Only snapshots contain password hashes, so"
-                    + " restore a new one");
+        if (!UserCopy.version(source.store()).equals(UserCopy.version(target.store()))) {
+            found.add("etcd's users, roles or authentication have changed, and are not copied yet");
         }
         return found;
-    }
-
-    private static AuthStatusResponse authentication(Store store) {
-        return store.call(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
     }
 
     public static String describe(AlarmMember alarm) {

@@ -4,7 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.paxoskv.etcd.CopiedChange;
 import dev.paxoskv.etcd.CopiedDelete;
 import dev.paxoskv.etcd.CopiedPut;
+import dev.paxoskv.etcd.Event;
 import dev.paxoskv.etcd.KeyValue;
+import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.memory.MemoryPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -52,5 +55,40 @@ record Revision(long number, List<Change> changes, NavigableSet<ByteString> writ
             }
         }
         return new Revision(number, last.reversed(), written);
+    }
+
+    /** Collects the events of one revision, as far as the heap allows. */
+    static final class Builder {
+        /** An estimate of the memory for a change, without its key and value. */
+        private static final int CHANGE_BYTES = 80;
+
+        private final long number;
+        private final List<Change> events = new ArrayList<>();
+        private long room = MemoryPlan.ofProcess().followedRevisionBytes();
+
+        Builder(long number) {
+            this.number = number;
+        }
+
+        /** Adds an event, unless it belongs to another revision. */
+        boolean add(Event event) {
+            KeyValue entry = event.getKv();
+            if (entry.getModRevision() != number) {
+                return false;
+            }
+            events.add(new Change(entry.getKey(), event.getType() == Event.EventType.PUT ? entry : null));
+            room -= CHANGE_BYTES + entry.getKey().size() + entry.getValue().size();
+            if (room < 0) {
+                throw new FollowException(
+                        Kind.FAILED,
+                        "revision " + number + " changes at least " + events.size()
+                                + " keys. Repeat the command with a larger heap, for example PAXOSKV_JAVA_OPTS=-Xmx2g");
+            }
+            return true;
+        }
+
+        Revision build() {
+            return of(number, events);
+        }
     }
 }

@@ -3,16 +3,11 @@ package dev.paxoskv.node.follow;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dev.paxoskv.etcd.Event;
-import dev.paxoskv.etcd.KeyValue;
 import dev.paxoskv.etcd.ResponseHeader;
 import dev.paxoskv.etcd.WatchResponse;
-import dev.paxoskv.node.follow.FollowException.Kind;
-import dev.paxoskv.node.memory.MemoryPlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class RevisionDecoder {
     /** gRPC puts a flag for compression and the size before each message. */
     private static final int PREFIX_BYTES = 5;
-    /** An estimate of the memory for a change, without its key and value. */
-    private static final int CHANGE_BYTES = 80;
 
     // With another wire type, a field is an unknown one, as in protobuf's parser.
     private static final int HEADER = (WatchResponse.HEADER_FIELD_NUMBER << 3) | WireFormat.WIRETYPE_LENGTH_DELIMITED;
@@ -97,21 +90,11 @@ final class RevisionDecoder {
 
     /** A revision never continues in the next message. */
     private Revision readRevision(long number) throws IOException {
-        List<Revision.Change> events = new ArrayList<>();
-        long room = MemoryPlan.ofProcess().followedRevisionBytes();
-        while (ahead != null && ahead.getKv().getModRevision() == number) {
-            KeyValue entry = ahead.getKv();
-            events.add(new Revision.Change(entry.getKey(), ahead.getType() == Event.EventType.PUT ? entry : null));
-            room -= CHANGE_BYTES + entry.getKey().size() + entry.getValue().size();
-            if (room < 0) {
-                throw new FollowException(
-                        Kind.FAILED,
-                        "revision " + number + " changes at least " + events.size()
-                                + " keys. Repeat the command with a larger heap, for example PAXOSKV_JAVA_OPTS=-Xmx2g");
-            }
+        Revision.Builder revision = new Revision.Builder(number);
+        while (ahead != null && revision.add(ahead)) {
             ahead = nextEvent();
         }
-        return Revision.of(number, events);
+        return revision.build();
     }
 
     /** Returns null at the end of the message. */

@@ -8,6 +8,7 @@ import dev.paxoskv.node.etcdclient.WatchConnection;
 import io.grpc.Status;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,13 @@ final class RevisionFeed implements AutoCloseable {
     private final WatchConnection connection;
     private final RevisionDecoder decoder;
 
-    RevisionFeed(Source source, StoreMember member, long first, EventLoopGroup threads, Duration silence) {
+    RevisionFeed(
+            Source source,
+            StoreMember member,
+            long first,
+            EventLoopGroup threads,
+            Duration silence,
+            Path workDirectory) {
         this.member = member;
         this.first = first;
         // Without "fragment": etcd needs time that is quadratic in the events to cut a large deletion into fragments.
@@ -29,13 +36,22 @@ final class RevisionFeed implements AutoCloseable {
                         .setRangeEnd(Store.ZERO)
                         .setStartRevision(first))
                 .build();
-        connection = new WatchConnection(member, request, threads, silence);
+        connection = new WatchConnection(member, request, threads, silence, workDirectory);
         decoder = new RevisionDecoder(connection::next, header -> source.identify(member, header));
     }
 
     /** Returns whether etcd has begun to send something that {@link #next} has not returned. */
     boolean hasMore() {
         return decoder.hasMore() || connection.hasBytes();
+    }
+
+    /** Ends the watch in etcd if its bytes have found no room here, and returns whether it did. */
+    boolean hangUpIfOverflowed() {
+        boolean overflowed = connection.hasOverflowed();
+        if (overflowed) {
+            connection.hangUp();
+        }
+        return overflowed;
     }
 
     /** Waits for the next revision. Returns null for a message without events, such as the first one. */

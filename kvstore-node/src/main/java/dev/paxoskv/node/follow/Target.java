@@ -13,10 +13,14 @@ import dev.paxoskv.etcd.LeaseGrpc;
 import dev.paxoskv.etcd.LeaseTimeToLiveRequest;
 import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.etcd.ReplaceUsersRequest;
 import dev.paxoskv.etcd.SetFollowStateRequest;
+import dev.paxoskv.node.codec.CopiedUsersCodec;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.List;
@@ -27,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The following cluster. Thread-safe. */
 public record Target(Store store) implements Cutover.NewStore {
+    static final String RAISE_LIMIT =
+            "Raise max-request-bytes on all nodes and repeat the command, or restore a new snapshot";
+
     private static final String RESTORE = "Restore a new snapshot of etcd with 'paxoskv snapshot restore --follow'";
 
     /** Fails for a cluster that has never followed, so that wrong endpoints do not look like a finished cut-over. */
@@ -99,6 +106,25 @@ public record Target(Store store) implements Cutover.NewStore {
             throw Cutover.overtaken();
         }
         return status.getRevision();
+    }
+
+    void replaceUsers(ReplaceUsers users) {
+        ReplaceUsersRequest request = CopiedUsersCodec.encode(users);
+        if (request.getSerializedSize() > status().getMaxRequestBytes()) {
+            throw new FollowException(
+                    Kind.FAILED,
+                    "etcd's users and roles have " + request.getSerializedSize() + " bytes. " + RAISE_LIMIT);
+        }
+        store.atAnyMember(member -> {
+            try {
+                return member.call(FollowGrpc.getReplaceUsersMethod(), request);
+            } catch (StoreFailure failure) {
+                throw failure.code() == Status.Code.UNIMPLEMENTED
+                        ? member.failure(Status.FAILED_PRECONDITION.withDescription(
+                                ErrorCode.COPIED_USERS_UNAVAILABLE.message()))
+                        : failure;
+            }
+        });
     }
 
     private <Q> FollowStatus conditionally(

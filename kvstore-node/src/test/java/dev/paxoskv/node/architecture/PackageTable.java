@@ -67,7 +67,18 @@ final class PackageTable {
             entry("archive.location", Set.of("archive", "archive.s3", "archive.encryption", "storage", "snapshot")),
             entry("etcdclient", Set.of("input", "network", "tls")),
             // a client of two stores: copies an etcd, compares, and cuts over
-            entry("follow", Set.of("etcdclient", "input", "memory", "network", "scope", "statemachine")),
+            entry(
+                    "follow",
+                    Set.of(
+                            "codec",
+                            "snapshot",
+                            "snapshot.etcd",
+                            "etcdclient",
+                            "input",
+                            "memory",
+                            "network",
+                            "scope",
+                            "statemachine")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),

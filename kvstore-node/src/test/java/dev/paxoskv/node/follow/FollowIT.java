@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.AuthRoleAddRequest;
+import dev.paxoskv.etcd.AuthUserChangePasswordRequest;
 import dev.paxoskv.etcd.Event;
 import dev.paxoskv.etcd.FollowGrpc;
 import dev.paxoskv.etcd.FollowStatusRequest;
@@ -176,8 +177,33 @@ class FollowIT {
             stores.etcd.call(
                     AuthGrpc.getRoleAddMethod(),
                     AuthRoleAddRequest.newBuilder().setName("new").build());
-            assertThat(stores.cutOver(4, "true")).contains("users, roles or authentication have changed");
+            assertThat(stores.expect(0, "cutover", "--dry-run", "--max-pause=1m"))
+                    .contains("copied 0 users and 1 roles");
             assertThat(stores.etcd.write(put("c", "", 0))).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void permanentErrorsEndTheFollowerWithTheirCause() throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, true)) {
+            stores.start();
+            stores.follower.start();
+            stores.etcd.write(put("k".repeat(64 << 10), "", 0));
+            stores.awaitCopy();
+
+            var password = AuthUserChangePasswordRequest.newBuilder().setName("root");
+            stores.etcd.call(
+                    AuthGrpc.getUserChangePasswordMethod(),
+                    password.setPassword("other").build());
+            assertThat(stores.follower.awaitEnd(TestCluster.PATIENCE)).isEqualTo(1);
+            assertThat(stores.follower.output()).contains("authentication failed", "--source-user");
+
+            stores.etcd.call(
+                    AuthGrpc.getUserChangePasswordMethod(),
+                    password.setPassword("secret").build());
+            stores.etcd.write(put("k".repeat((64 << 10) + 1), "", 0));
+            assertThat(stores.expect(4, "run"))
+                    .contains("copied 1 users", "revision 5 has a key of more than 65536 bytes");
         }
     }
 }

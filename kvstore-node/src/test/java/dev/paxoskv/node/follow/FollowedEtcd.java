@@ -73,6 +73,7 @@ final class FollowedEtcd implements AutoCloseable {
                 List.of(
                         "--data-dir=" + directory.resolve("etcd"),
                         "--max-txn-ops=1000",
+                        "--max-request-bytes=2000000",
                         "--listen-client-urls=" + url(etcdPorts.grpc()),
                         "--advertise-client-urls=" + url(etcdPorts.grpc()),
                         "--listen-peer-urls=" + peer,
@@ -161,6 +162,10 @@ final class FollowedEtcd implements AutoCloseable {
 
     void restartEtcd() {
         restart(etcdProcess, etcd);
+    }
+
+    void killNode() {
+        node.kill();
     }
 
     void restartNode() {

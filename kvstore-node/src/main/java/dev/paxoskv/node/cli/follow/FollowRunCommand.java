@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.follow;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.cli.compare.SourceOptions;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.etcdclient.Store;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Option;
 /** {@code paxoskv follow run}: copies etcd until the cluster is live. */
 @Command(
         name = "run",
-        description = "Copy each revision and lease of etcd, and compare the stores regularly, until the cut-over.",
+        description =
+                "Copy the revisions, leases and users of etcd, and compare the stores regularly, until the cut-over.",
         footer = {
             "",
             "The command only reads etcd. It tries again after failures, and continues where an earlier run ended.",
@@ -34,6 +36,9 @@ import picocli.CommandLine.Option;
 final class FollowRunCommand extends TargetCommand {
     @Mixin
     private SourceOptions sourceOptions = new SourceOptions();
+
+    @Mixin
+    private WorkDirectory work = new WorkDirectory();
 
     @Option(
             names = "--compare-interval",
@@ -52,8 +57,9 @@ final class FollowRunCommand extends TargetCommand {
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout())) {
             Source source = FirstContact.await(etcd, target, endpoints.timeout());
             try (RestClient client = endpoints.connect();
-                    RevisionCopy revisions = new RevisionCopy(source, target, endpoints.timeout());
-                    RepeatedTasks tasks = new RepeatedTasks(console.err())) {
+                    RepeatedTasks tasks = new RepeatedTasks(console.err());
+                    RevisionCopy revisions =
+                            new RevisionCopy(source, target, endpoints.timeout(), work.path(), tasks::info)) {
                 tasks.info("following the etcd cluster " + Long.toHexString(source.clusterId()));
                 new Follower(new Obstacles(source, target, client), tasks, compareInterval).run(revisions);
             }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.snapshot.etcd;
 
 import dev.paxoskv.node.snapshot.SnapshotException;
+import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ImportedState;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.RequestSize;
@@ -173,7 +174,7 @@ public final class EtcdSnapshot implements AutoCloseable {
         changes.pass();
         EtcdUsers users = new EtcdUsers(file, state);
         users.read();
-        long compacted = Math.max(compactRevision("finishedCompactRev"), compactRevision("scheduledCompactRev"));
+        long compacted = compacted();
         long revision = Math.max(changes.revision, compacted);
         state.complete(sink, limits, slot, revision, compacted);
         return new EtcdSummary(
@@ -187,6 +188,29 @@ public final class EtcdSnapshot implements AutoCloseable {
                 users.isLoginRequired(),
                 channel.size(),
                 sha256);
+    }
+
+    /** Reads only the users and roles. */
+    public AuthState users() throws IOException {
+        ImportedState state = new ImportedState();
+        new EtcdUsers(file, state).read();
+        return state.authState();
+    }
+
+    /**
+     * Returns the changes from a revision on. That revision itself may be incomplete.
+     *
+     * @throws SnapshotException if etcd has compacted a later one
+     */
+    public EtcdHistory historyFrom(long revision) throws IOException {
+        if (compacted() > revision) {
+            throw new SnapshotException("etcd has compacted revision " + revision);
+        }
+        return new EtcdHistory(file.bucket("key"), revision);
+    }
+
+    private long compacted() throws IOException {
+        return Math.max(compactRevision("finishedCompactRev"), compactRevision("scheduledCompactRev"));
     }
 
     /** Whether a value needs {@link Limits#LARGE_REQUESTS_LEVEL}. Reads all versions. */
