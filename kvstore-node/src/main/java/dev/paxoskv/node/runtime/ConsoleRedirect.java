@@ -7,6 +7,8 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.stream.Stream;
 import org.jboss.logmanager.ExtHandler;
+import org.jboss.logmanager.ExtLogRecord;
+import org.jboss.logmanager.Logger;
 import org.jboss.logmanager.handlers.ConsoleHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +27,22 @@ final class ConsoleRedirect implements Filter {
         this.target = target;
     }
 
-    /** Redirects the console that is, or will be, nested in a handler without a filter. */
-    static void install(Handler root, Supplier<OutputStream> target) {
-        root.setFilter(new ConsoleRedirect(root, target));
+    /**
+     * Redirects the console that is, or will be, nested in a handler of a logger. Quarkus replaces the filters of those
+     * handlers, so they move one level down.
+     */
+    static void install(Logger logger, Supplier<OutputStream> target) {
+        ExtHandler outer = new ExtHandler() {
+            @Override
+            protected void doPublish(ExtLogRecord record) {
+                publishToNestedHandlers(record);
+            }
+        };
+        for (Handler handler : logger.getHandlers()) {
+            handler.setFilter(new ConsoleRedirect(handler, target));
+            outer.addHandler(handler);
+        }
+        logger.setHandlers(new Handler[] {outer});
     }
 
     @Override

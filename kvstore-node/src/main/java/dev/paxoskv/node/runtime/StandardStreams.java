@@ -5,9 +5,10 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.logging.Handler;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
+import org.jboss.logmanager.LogContext;
+import org.jboss.logmanager.handlers.ConsoleHandler;
 
 /** Puts a {@link QueuedOutput} before the standard output and the standard error of a node's process. */
 public final class StandardStreams {
@@ -26,6 +27,8 @@ public final class StandardStreams {
 
     /** Replaces both streams. Call it once, before the node starts. */
     public static void install() {
+        // Binds the console to the original streams, as in the native executable, so that both builds test one path.
+        var _ = new ConsoleHandler(ConsoleHandler.Target.SYSTEM_OUT);
         queues = List.of(queue(FileDescriptor.out), queue(FileDescriptor.err));
         System.setOut(new PrintStream(queues.getFirst(), false, System.out.charset()));
         System.setErr(new PrintStream(queues.getLast(), false, System.err.charset()));
@@ -52,9 +55,7 @@ public final class StandardStreams {
     /** Connects the console log as soon as Quarkus has configured it. Call it before Quarkus starts. */
     static void attachLog() {
         if (!queues.isEmpty()) {
-            for (Handler root : java.util.logging.Logger.getLogger("").getHandlers()) {
-                ConsoleRedirect.install(root, StandardStreams::logQueue);
-            }
+            ConsoleRedirect.install(LogContext.getLogContext().getLogger(""), StandardStreams::logQueue);
         }
     }
 

@@ -8,6 +8,8 @@ import java.io.ByteArrayOutputStream;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
+import org.jboss.logmanager.LogContext;
+import org.jboss.logmanager.Logger;
 import org.jboss.logmanager.formatters.PatternFormatter;
 import org.jboss.logmanager.handlers.ConsoleHandler;
 import org.junit.jupiter.api.Test;
@@ -21,11 +23,17 @@ class ConsoleRedirectTest {
         console.setOutputStream(original);
         QuarkusDelayedHandler root = new QuarkusDelayedHandler();
 
-        root.publish(record("early"));
-        ConsoleRedirect.install(root, () -> queue);
-        root.publish(record("starting"));
+        Logger logger = LogContext.create().getLogger("");
+        logger.addHandler(root);
+        logger.log(record("early"));
+        ConsoleRedirect.install(logger, () -> queue);
+        logger.log(record("starting"));
+        // as Quarkus does
+        for (Handler handler : logger.getHandlers()) {
+            handler.setFilter(_ -> true);
+        }
         root.setHandlers(new Handler[] {console});
-        root.publish(record("late"));
+        logger.log(record("late"));
         root.close();
 
         assertThat(original.size()).isZero();
