@@ -29,9 +29,13 @@ public final class Following {
 
     /** Executes an operation, and completes with a status that includes it. */
     public CompletableFuture<Status> execute(RequestContext request, FollowOperation operation) {
+        return write(request, operation).thenCompose(_ -> access.open(request, Consistency.STALE, Following::statusOf));
+    }
+
+    /** Executes an operation, after which the client may have lost the right to read the status. */
+    public CompletableFuture<FollowReply> write(RequestContext request, FollowOperation operation) {
         access.rights(request).requireAdministrator(); // the commands of others would only fill the log
-        return access.write(request, operation, FollowReply.class)
-                .thenCompose(_ -> access.open(request, Consistency.STALE, Following::statusOf));
+        return access.write(request, operation, FollowReply.class);
     }
 
     private static Status statusOf(ReadView view) {

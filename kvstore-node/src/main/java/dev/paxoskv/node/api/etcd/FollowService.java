@@ -7,6 +7,7 @@ import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.FollowStatus;
 import dev.paxoskv.etcd.FollowStatusRequest;
 import dev.paxoskv.etcd.ReplaceUsersRequest;
+import dev.paxoskv.etcd.ReplaceUsersResponse;
 import dev.paxoskv.etcd.SetFollowStateRequest;
 import dev.paxoskv.node.codec.CopiedUsersCodec;
 import dev.paxoskv.node.codec.FollowCodec;
@@ -58,8 +59,11 @@ final class FollowService extends FollowGrpc.FollowImplBase {
     }
 
     @Override
-    public void replaceUsers(ReplaceUsersRequest request, StreamObserver<FollowStatus> observer) {
-        execute(() -> CopiedUsersCodec.decode(request), observer);
+    public void replaceUsers(ReplaceUsersRequest request, StreamObserver<ReplaceUsersResponse> observer) {
+        requests.begin(observer)
+                .answer(
+                        context -> following.write(context, decode(() -> CopiedUsersCodec.decode(request))),
+                        _ -> ReplaceUsersResponse.getDefaultInstance());
     }
 
     @Override
