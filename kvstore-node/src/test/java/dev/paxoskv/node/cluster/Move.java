@@ -126,7 +126,7 @@ final class Move implements AutoCloseable {
         NodeProcess process = start(
                 "paxoskv node --data n1 --name n1 --peer-addr %1$s:%2$d --http-addr %1$s:%3$d --grpc-addr %1$s:%4$d"
                         .formatted(node.host(), node.peer(), node.http(), node.grpc()));
-        serving(process, url(node) + "/health?exclude=FOLLOWING");
+        serving(process, url(node) + "/health?exclude=FOLLOWING&exclude=CORRUPT");
         return serving(process, "http://" + node.host() + ":" + node.http() + "/q/health/live");
     }
 

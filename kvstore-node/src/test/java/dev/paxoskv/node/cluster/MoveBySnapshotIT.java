@@ -3,11 +3,14 @@ package dev.paxoskv.node.cluster;
 import static dev.paxoskv.node.cluster.Move.await;
 import static dev.paxoskv.node.cluster.Move.etcdctl;
 import static dev.paxoskv.node.cluster.Move.url;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -29,8 +32,7 @@ class MoveBySnapshotIT {
             move.startProxy();
             NodeProcess watcher = move.start(etcdctl(move.proxy, "watch --prefix app/ --rev 1"));
             String lease = move.putWithLease(move.etcd, "app/worker", 5);
-            move.run("curl --fail " + url(move.etcd) + "/v3/maintenance/alarm"
-                    + " -d '{\"action\":\"ACTIVATE\",\"memberID\":\"1\",\"alarm\":\"CORRUPT\"}'");
+            move.run(fence(move.etcd));
             long revision = move.get(move.etcd, "any").at("/header/revision").asLong();
             move.run(etcdctl(move.etcd, "snapshot save etcd.db"));
             assertThat(move.restore("")).contains("alarm CORRUPT for member 1");
@@ -56,10 +58,11 @@ class MoveBySnapshotIT {
             await(watcher, "the lease expires", () -> watcher.output().contains("DELETE"));
 
             move.putWithLease(move.proxy, "lasting", 3600);
-            move.run("./disconnect node");
+            move.run(fence(move.node));
             move.run("paxoskv snapshot save last.snapshot");
             move.run("paxoskv snapshot export last.snapshot --format etcd --to back.db");
             move.run("etcdutl snapshot restore back.db " + move.etcdMember("back"));
+            move.run("./disconnect node");
             move.startEtcd("back");
             compare(move, "", ExitCode.OK);
             node.kill();
@@ -70,6 +73,59 @@ class MoveBySnapshotIT {
             assertThat(watcher.output().lines().filter(line -> line.startsWith("app/")))
                     .containsExactlyInAnyOrder("app/worker", "app/worker", "app/moved", "app/returned");
         }
+    }
+
+    @Test
+    void onlyEtcdConfirmsALeaseAfterTheWayBack() throws IOException {
+        try (Move move = new Move(directory)) {
+            NodeProcess node = move.startNode();
+            String lease = move.putWithLease(move.node, "lock", 3600);
+            move.run(fence(move.node));
+            assertThat(move.run(etcdctl(move.node, "alarm disarm"))).contains("CORRUPT");
+            for (String command : List.of("user add root:secret", "user grant-role root root", "auth enable")) {
+                move.run(etcdctl(move.node, command));
+            }
+            assertThat(move.attempt(fence(move.node)).exitCode()).isNotZero();
+            move.run(fence(move.node) + login(move));
+            node.kill();
+            move.startNode();
+
+            String root = " --user root:secret";
+            String token = login(move);
+            assertThat(move.run(etcdctl(move.node, "alarm list" + root))).containsPattern("memberID:1 +alarm:CORRUPT");
+            assertThat(move.attempt(etcdctl(move.node, "del lock" + root)).output())
+                    .contains("has fenced");
+            assertThat(move.run("curl -s %s/v3/lease/keepalive -d '{\"ID\":\"%d\"}'%s"
+                            .formatted(url(move.node), Long.parseLong(lease, 16), token)))
+                    .contains("has fenced");
+            assertThat(move.run("curl -s " + url(move.node) + "/readyz")).contains("has fenced");
+            assertThat(paxoskv(move, "status" + root, ExitCode.OK)).contains("has fenced");
+            assertThat(paxoskv(move, "diagnose" + root, ExitCode.UNAVAILABLE)).contains("has fenced");
+
+            paxoskv(move, "snapshot save " + directory.resolve("last.snapshot") + root, ExitCode.OK);
+            Files.writeString(directory.resolve("password"), "secret");
+            move.run("paxoskv snapshot export last.snapshot --format etcd --to back.db --root-password-file password");
+            move.run("etcdutl snapshot restore back.db " + move.etcdMember("back"));
+            move.startEtcd("back");
+            compare(move, "--source-user root:secret" + root, ExitCode.OK);
+            assertThat(move.run(etcdctl(move.etcd, "lease keep-alive --once " + lease + root)))
+                    .contains("TTL(3600)");
+            move.run(etcdctl(move.etcd, "del lock" + root));
+        }
+    }
+
+    /** The same command fences either store. */
+    private static String fence(NodePorts store) {
+        return "curl --fail " + url(store) + "/v3/maintenance/alarm"
+                + " -d '{\"action\":\"ACTIVATE\",\"memberID\":\"1\",\"alarm\":\"CORRUPT\"}'";
+    }
+
+    /** Returns the option of curl with a new token of root. */
+    private static String login(Move move) {
+        String answer = move.run("curl -s --fail " + url(move.node) + "/v3/auth/authenticate"
+                + " -d '{\"name\":\"root\",\"password\":\"secret\"}'");
+        return " -H 'Authorization: "
+                + Wire.tree(answer.getBytes(UTF_8)).path("token").asText() + "'";
     }
 
     @Test
@@ -122,9 +178,12 @@ class MoveBySnapshotIT {
     }
 
     private static String compare(Move move, String flags, int exitCode) {
-        String line = "compare --timeout 2m --source %s --endpoints %s %s"
-                .formatted(url(move.etcd), url(move.node.withGrpcOnHttp()), flags);
-        CommandLineRun run = CommandLineRun.of(line.strip().split(" ", -1));
+        return paxoskv(move, "compare --source " + url(move.etcd) + " " + flags, exitCode);
+    }
+
+    private static String paxoskv(Move move, String command, int exitCode) {
+        String line = command.strip() + " --timeout 2m --endpoints " + url(move.node.withGrpcOnHttp());
+        CommandLineRun run = CommandLineRun.of(line.split(" ", -1));
         String output = run.text() + run.errors();
         assertThat(run.exitCode()).as(output).isEqualTo(exitCode);
         return output;
