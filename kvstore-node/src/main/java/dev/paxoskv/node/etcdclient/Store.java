@@ -11,6 +11,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The given members of a cluster with etcd's API. Thread-safe. Calls block, and throw {@link StoreFailure}. */
 public final class Store implements AutoCloseable {
@@ -19,17 +20,28 @@ public final class Store implements AutoCloseable {
 
     private final EventLoopGroup threads = Sockets.eventLoops(1, "store-io");
     private final List<StoreMember> members;
+    private final StoreAccess access;
     private volatile int preferred;
 
     public Store(List<URI> addresses, StoreAccess access) {
+        this(addresses, access, null);
+    }
+
+    /** @param authority the host and port that certificates must be valid for, as behind a balancer; null for the addresses */
+    public Store(List<URI> addresses, StoreAccess access, @Nullable String authority) {
+        this.access = access;
         try {
             members = addresses.stream()
-                    .map(address -> new StoreMember(address, access, threads))
+                    .map(address -> new StoreMember(address, access, threads, authority))
                     .toList();
         } catch (RuntimeException e) {
             var _ = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             throw e;
         }
+    }
+
+    public StoreAccess access() {
+        return access;
     }
 
     public List<StoreMember> members() {

@@ -13,13 +13,15 @@ public final class StoreFailure extends RuntimeException {
 
     private final Status.Code code;
     private final String description;
+    private final String problem;
     private final String message;
 
     public StoreFailure(URI member, Status status, String optionPrefix) {
         super(null, null, false, false);
         code = status.getCode();
         description = Objects.requireNonNullElse(status.getDescription(), code.name());
-        message = member + ": " + cause(status) + advice(status, optionPrefix);
+        problem = member + ": " + cause(status);
+        message = problem + advice(status, optionPrefix);
     }
 
     private String cause(Status status) {
@@ -48,6 +50,11 @@ public final class StoreFailure extends RuntimeException {
     @Override
     public String getMessage() {
         return message;
+    }
+
+    /** Returns the message without the advice, which is for a caller that needs the role root. */
+    public String withoutAdvice() {
+        return problem;
     }
 
     public Status.Code code() {

@@ -35,11 +35,13 @@ public final class StoreMember {
     private final URI address;
     private final StoreAccess access;
     private final EventLoopGroup threads;
+    private final @Nullable String authority;
     private ManagedChannel channel;
     /** Null before the login, and empty if authentication is disabled. */
     private volatile @Nullable String token;
 
-    StoreMember(URI address, StoreAccess access, EventLoopGroup threads) {
+    StoreMember(URI address, StoreAccess access, EventLoopGroup threads, @Nullable String authority) {
+        this.authority = authority;
         this.address = address;
         this.access = access;
         this.threads = threads;
@@ -170,6 +172,9 @@ public final class StoreMember {
                 .maxInboundMessageSize(Integer.MAX_VALUE) // lists of leases have no pages
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS);
+        if (authority != null) {
+            builder.overrideAuthority(authority);
+        }
         return (Endpoints.isSecure(address) ? access.tls().get().secure(builder) : builder.usePlaintext()).build();
     }
 

@@ -1,5 +1,9 @@
 package dev.paxoskv.node.follow;
 
+import static dev.paxoskv.node.follow.FollowException.conflict;
+import static dev.paxoskv.node.follow.FollowException.with;
+
+import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.follow.FollowException.Kind;
@@ -8,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Moves the right to accept writes from etcd to the cluster. It remembers nothing, so each command can die at any step, be
+ * Moves the right to accept writes from etcd to the cluster. Only the cluster has state, so each command can die at any step, be
  * repeated, and race with others. Three rules keep the stores from both accepting writes:
  *
  * <ol>
@@ -17,20 +21,18 @@ import java.util.function.Supplier;
  *   <li>A fence is removed only after the cluster has committed the abort of its attempt.
  * </ol>
  *
- * <p>Each request to a store can fail, and may still take effect at any later time.
+ * <p>{@link Promotion} has the steps after the switch. Each request to a store can fail, and may still take effect at any later time.
  */
 public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress) {
-    private static final String GO_BACK = "Move the clients back, and run 'paxoskv follow abort'";
-    private static final String FINISH_OR_ABORT =
-            "The cluster stays sealed. Repeat this command, or disconnect all clients from etcd and"
-                    + " run 'paxoskv follow promote', or move them back and run 'paxoskv follow abort'";
-
-    /** The following cluster. Both requests are linearizable. */
+    /** The following cluster. All requests are linearizable. */
     public interface NewStore {
         Stage stage();
 
         /** Changes the stage if it is the expected one. Returns the stage afterwards in both cases. */
         Stage change(Stage expected, Stage next);
+
+        /** Records evidence, unless its attempt is over or the feature level is too low. Returns the stage afterwards. */
+        Stage remember(CutoverEvidence.Builder evidence);
     }
 
     /** etcd, which changes no key and no lease while it has any fence. All requests are linearizable. */
@@ -43,6 +45,13 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
         List<Long> fences();
 
         long revision();
+
+        /** Tries to give each lease its whole TTL. */
+        void renewLeases();
+
+        default boolean isFenced(Stage copied) {
+            return fences().contains(copied.attempt()) && revision() == copied.finalRevision();
+        }
     }
 
     /** The work between the changes of the stage. */
@@ -50,11 +59,8 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
         /** Fails if a cut-over should not begin. */
         void check(Stage following);
 
-        /** Runs the work, and fails if it would keep the clients waiting for too long. */
+        /** Runs the work, and fails if it would keep the clients waiting for too long, or if a signal arrives. */
         Stage inTime(Supplier<Stage> work);
-
-        /** Asks etcd a question, and fails unless it answers at once. */
-        boolean briefly(Supplier<Boolean> question);
 
         /** Copies the rest of the fenced etcd while the cluster is in this stage, and returns the last revision. */
         long copyRest(Stage sealed);
@@ -62,60 +68,53 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
         /** Fails if something has changed that the fence does not stop. */
         void recheck();
 
-        void switchClients(Stage complete);
+        void switchClients(Stage copied);
     }
 
     /** Begins a cut-over, or continues the one that has begun. Returns the live stage. */
-    public Stage run(Steps steps) {
+    public Stage run(Steps steps, Promotion.Evidence evidence) {
+        Promotion promotion = new Promotion(cluster, evidence, progress);
         Stage stage = cluster.stage();
         if (stage.isLive()) {
-            return stage;
+            return promotion.promote(stage);
         }
         if (stage.isFollowing()) {
             steps.check(stage);
+            evidence.recordSurvey(stage);
             progress.accept("if this command dies, etcd may reject writes until you repeat it, or run"
                     + " 'paxoskv follow abort' with the same options for the connections");
             stage = advance(stage, stage.sealed());
             progress.accept("sealed the cluster for attempt " + stage.attempt());
         }
-        Stage complete = stage.isComplete() ? resume(stage, steps) : completeOrAbort(stage, steps);
+        Stage copied = stage.isCopied() ? resume(stage, steps, promotion) : copyOrAbort(stage, steps);
         try {
-            steps.switchClients(complete);
+            steps.switchClients(copied);
         } catch (FollowException | StoreFailure failure) {
-            throw with(failure, FINISH_OR_ABORT);
-        }
-        if (isKnownToBeOpen(complete, steps)) {
-            throw with(disarmed(complete), GO_BACK);
+            throw with(failure, Promotion.FINISH_OR_ABORT);
         }
         progress.accept("switched the clients");
-        return goLive(cluster, complete);
+        return promotion.promote(copied);
     }
 
-    /** etcd need not answer, because the switch may have killed it, or given its address to the cluster. */
-    private boolean isKnownToBeOpen(Stage complete, Steps steps) {
-        try {
-            return !steps.briefly(() -> isFenced(complete));
-        } catch (FollowException | StoreFailure _) {
-            return false;
+    /** etcd need not answer, because an earlier switch may have stopped it. The promotion asks for the evidence. */
+    private static Stage resume(Stage copied, Steps steps, Promotion promotion) {
+        if (promotion.confirmsFence(copied)) {
+            try {
+                steps.recheck();
+            } catch (FollowException | StoreFailure failure) {
+                boolean changed = failure instanceof FollowException found && found.kind() == Kind.CONFLICT;
+                throw with(failure, changed ? Promotion.GO_BACK : Promotion.FINISH_OR_ABORT);
+            }
         }
+        return copied;
     }
 
-    private Stage resume(Stage complete, Steps steps) {
+    private Stage copyOrAbort(Stage sealed, Steps steps) {
         try {
-            verify(complete, steps);
-            return complete;
-        } catch (FollowException | StoreFailure failure) {
-            boolean changed = failure instanceof FollowException found && found.kind() == Kind.CONFLICT;
-            throw with(failure, changed ? GO_BACK : FINISH_OR_ABORT);
-        }
-    }
-
-    private Stage completeOrAbort(Stage sealed, Steps steps) {
-        try {
-            Stage complete = steps.inTime(() -> fenceAndCopy(sealed, steps));
-            advance(sealed, complete);
-            progress.accept("copied everything up to revision " + complete.finalRevision());
-            return complete;
+            Stage copied = steps.inTime(() -> fenceAndCopy(sealed, steps));
+            advance(sealed, copied);
+            progress.accept("copied everything up to revision " + copied.finalRevision());
+            return copied;
         } catch (FollowException | StoreFailure failure) {
             throw with(failure, giveUp(sealed));
         }
@@ -124,12 +123,15 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
     private Stage fenceAndCopy(Stage sealed, Steps steps) {
         etcd.fence(sealed.attempt());
         progress.accept("fenced etcd");
-        Stage complete = sealed.completeAt(steps.copyRest(sealed));
-        verify(complete, steps);
-        return complete;
+        Stage copied = sealed.copiedUpTo(steps.copyRest(sealed));
+        if (!etcd.isFenced(copied)) {
+            throw conflict(Promotion.disarmed(copied));
+        }
+        steps.recheck();
+        return copied;
     }
 
-    /** Never aborts a complete attempt, because another command may be moving the clients. Returns the outcome. */
+    /** Never aborts an attempt with a recorded revision, because another command may be moving the clients. Returns the outcome. */
     private String giveUp(Stage sealed) {
         try {
             Stage now = cluster.change(sealed, sealed.aborted());
@@ -142,23 +144,6 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
             return "The abort failed too: " + failure.getMessage()
                     + "\netcd may reject writes until you repeat this command, or run 'paxoskv follow abort'";
         }
-    }
-
-    /** Fails unless etcd is fenced at the final revision. */
-    private void verify(Stage complete, Steps steps) {
-        if (!isFenced(complete)) {
-            throw disarmed(complete);
-        }
-        steps.recheck();
-    }
-
-    private boolean isFenced(Stage complete) {
-        return etcd.fences().contains(complete.attempt()) && etcd.revision() == complete.finalRevision();
-    }
-
-    private static FollowException disarmed(Stage complete) {
-        return conflict("somebody has disarmed the alarm that fenced etcd at revision " + complete.finalRevision()
-                + ", so this attempt must not be promoted");
     }
 
     /** Ends the current attempt, if there is one, and lets etcd accept writes. Returns the stage that it found. */
@@ -175,6 +160,9 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
             throw conflict("a running cut-over has made a step meanwhile, and nothing was aborted. Repeat the command");
         }
         try {
+            if (etcd.fences().contains(now.attempt())) {
+                renewLeases();
+            }
             removeFences(now);
         } catch (FollowException | StoreFailure failure) {
             throw with(failure, "The cluster follows again, but etcd may reject writes until you repeat this command");
@@ -187,30 +175,13 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
         etcd.fences().stream().filter(committed::hasAborted).forEach(etcd::unfence);
     }
 
-    /** Takes the last step alone. Returns the live stage. */
-    public static Stage promote(NewStore cluster) {
-        Stage stage = cluster.stage();
-        if (stage.isLive()) {
-            return stage;
-        }
-        if (!stage.isComplete()) {
-            throw conflict("no cut-over has fenced etcd and copied its last revision. Run 'paxoskv follow cutover'");
-        }
-        return goLive(cluster, stage);
-    }
-
-    private static Stage goLive(NewStore cluster, Stage complete) {
-        Stage now;
+    /** Clients that the switch had moved could renew nothing, and etcd ends overdue leases as soon as its fence is gone. */
+    private void renewLeases() {
         try {
-            now = cluster.change(complete, complete.live());
+            etcd.renewLeases();
         } catch (FollowException | StoreFailure failure) {
-            throw with(failure, "The cluster may still be sealed. Run 'paxoskv follow promote' until it succeeds");
+            progress.accept("warning: cannot renew etcd's leases by a change of its leader: " + failure.getMessage());
         }
-        if (!now.isLive()) {
-            throw conflict(
-                    "another command has aborted attempt " + complete.attempt() + ". Move the clients back to etcd");
-        }
-        return now;
     }
 
     private Stage advance(Stage expected, Stage next) {
@@ -222,15 +193,5 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
 
     static FollowException overtaken() {
         return conflict("another command has changed the state of the cut-over; see 'paxoskv follow status'");
-    }
-
-    private static FollowException conflict(String message) {
-        return new FollowException(Kind.CONFLICT, message);
-    }
-
-    private static FollowException with(RuntimeException cause, String advice) {
-        FollowException failure =
-                cause instanceof StoreFailure call ? FollowException.of(call) : (FollowException) cause;
-        return new FollowException(failure.kind(), failure.getMessage() + "\n" + advice);
     }
 }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.follow;
 
-import dev.paxoskv.node.follow.FollowException.Kind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +13,7 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     private final Obstacles obstacles;
     private final RevisionCopy revisions;
     private final LeaseCopy leases;
+    private final Observer observer;
     private final SwitchScript script;
     private final Duration maxPause;
     private final Duration timeout;
@@ -21,26 +21,27 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     private boolean prepared;
 
     public CutoverSteps(
-            Obstacles obstacles, SwitchScript script, Duration maxPause, Duration timeout, Consumer<String> progress) {
+            Obstacles obstacles,
+            Observer observer,
+            SwitchScript script,
+            Duration maxPause,
+            Duration timeout,
+            Path workDirectory,
+            Consumer<String> progress) {
         this.obstacles = obstacles;
+        this.observer = observer;
         this.script = script;
         this.maxPause = maxPause;
         this.timeout = timeout;
         this.progress = progress;
-        revisions = new RevisionCopy(
-                obstacles.source(),
-                obstacles.target(),
-                timeout,
-                Path.of(System.getProperty("java.io.tmpdir")),
-                progress);
+        revisions = new RevisionCopy(obstacles.source(), obstacles.target(), timeout, workDirectory, progress);
         leases = new LeaseCopy(obstacles.source(), obstacles.target());
     }
 
     /** Also opens the watch and reads all TTLs, so that little remains to be done behind the fence. */
     @Override
     public void check(Stage following) {
-        Obstacles.warnings(obstacles.target().usableStatus())
-                .forEach(warning -> progress.accept("warning: " + warning));
+        var _ = obstacles.target().usableStatus();
         obstacles.source().requireRoot();
         revisions.catchUpUsers(following);
         refuse(obstacles.all());
@@ -51,6 +52,8 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
         leases.poll(following);
         revisions.catchUpUsers(following);
         refuse(obstacles.all()); // minutes may have passed
+        obstacles.risks().forEach(warning -> progress.accept("warning: " + warning));
+        refuse(observer.rehearse());
         for (int round = 1; !prepared; round++) {
             long start = System.nanoTime();
             leases.poll(following);
@@ -63,20 +66,16 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
                         + " ms behind etcd. Wait for less load, or raise --max-pause"));
             }
         }
+        observer.signal().delayExit();
     }
 
     /** A repeated command has not prepared itself, and etcd probably rejects writes already, so it gets more time. */
     @Override
     public Stage inTime(Supplier<Stage> work) {
         Duration limit = prepared ? maxPause : maxPause.plus(timeout);
-        return TimeLimit.within(
-                limit, "the copy was not complete within " + limit.toMillis() + " ms (--max-pause)", work);
-    }
-
-    /** A silent etcd prolongs the pause by this limit. */
-    @Override
-    public boolean briefly(Supplier<Boolean> question) {
-        return TimeLimit.within(maxPause.dividedBy(10), "etcd does not answer", question);
+        return observer.signal()
+                .interruptibly(() -> TimeLimit.within(
+                        limit, "the copy was not complete within " + limit.toMillis() + " ms (--max-pause)", work));
     }
 
     @Override
@@ -92,14 +91,14 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     }
 
     @Override
-    public void switchClients(Stage complete) {
-        script.run(complete.finalRevision());
+    public void switchClients(Stage copied) {
+        revisions.disconnect(); // the watch would count as a client
+        observer.signal().delayExit();
+        script.run(copied.finalRevision());
     }
 
     private static void refuse(List<String> found) {
-        if (!found.isEmpty()) {
-            throw new FollowException(Kind.CONFLICT, "cannot cut over:\n  " + String.join("\n  ", found));
-        }
+        FollowException.refuse("cannot cut over", found);
     }
 
     @Override

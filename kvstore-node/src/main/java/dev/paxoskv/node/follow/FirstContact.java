@@ -45,6 +45,14 @@ public final class FirstContact {
         }
     }
 
+    /** Returns the etcd whose id the cluster has recorded, without a request to it. */
+    public static Source recorded(Store etcd, Target target) {
+        return new Source(
+                etcd,
+                target.status().getSourceClusterId(),
+                target.store().header().getClusterId());
+    }
+
     public static Source with(Store etcd, Target target) {
         FollowStatus status = target.status();
         long ownId = target.store().header().getClusterId();

@@ -5,7 +5,6 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
-import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.FollowStatus;
 import dev.paxoskv.etcd.MaintenanceGrpc;
@@ -53,18 +52,54 @@ public record Obstacles(Source source, Target target, RestClient client) {
         return "the alarm " + alarm.getAlarm() + " for the member " + Long.toHexString(alarm.getMemberID());
     }
 
-    public static List<String> warnings(FollowStatus status) {
-        Duration history = Duration.ofMillis(status.getHistoryMillis());
-        if (status.getPhase() == FollowPhase.LIVE
-                || status.getCompactRevision() <= 1
-                || history.compareTo(WANTED_HISTORY) >= 0) {
-            return List.of();
+    /** Returns what does not prevent a cut-over, but may hurt after it. */
+    List<String> risks() {
+        List<String> found = new ArrayList<>(warnings(target.usableStatus()));
+        if (client.send(ClusterCalls.STATUS, StatusReport.class).voters() == 1) {
+            found.add("the cluster has a single voter, so it survives no failure. Add members first");
         }
-        return List.of("the history is known to reach back only " + Times.span(history)
-                + ". With less than 30m, idle watchers may have to list again after the cut-over");
+        return found;
+    }
+
+    public static List<String> warnings(FollowStatus status) {
+        Stage stage = Stage.of(status);
+        if (stage.isLive()) {
+            return afterwards(stage);
+        }
+        List<String> found = new ArrayList<>();
+        Duration history = Duration.ofMillis(status.getHistoryMillis());
+        if (status.getCompactRevision() > 1 && history.compareTo(WANTED_HISTORY) < 0) {
+            found.add("the history is known to reach back only " + Times.span(history)
+                    + ". With less than 30m, idle watchers may have to list again after the cut-over");
+        }
+        if (status.getMostPuts() > status.getMaxTxnOps()) {
+            found.add("etcd has accepted a transaction with " + status.getMostPuts() + " puts, but max-txn-ops is "
+                    + status.getMaxTxnOps() + ". Raise it on all nodes");
+        }
+        if (status.getMostPutBytes() > status.getMaxWriteBytes()) {
+            found.add("etcd has accepted a write of " + status.getMostPutBytes() + " bytes, but max-request-bytes is "
+                    + status.getMaxWriteBytes() + ". Raise it on all nodes");
+        }
+        return found;
+    }
+
+    /** Returns what is left to do in a live cluster. */
+    public static List<String> afterwards(Stage live) {
+        List<String> found = new ArrayList<>();
+        if (live.disarmed()) {
+            found.add(Promotion.disarmed(live));
+        }
+        if (live.holdsLeases()) {
+            found.add(
+                    "the cut-over is not complete, so no copied lease expires. Stop etcd for good, and run 'paxoskv follow complete'");
+        }
+        return found;
     }
 
     public static String unfinished(Stage sealed) {
+        if (sealed.disarmed()) {
+            return Promotion.disarmed(sealed) + ". " + Promotion.GO_BACK;
+        }
         return "attempt " + sealed.attempt()
                 + " is unfinished, so etcd may reject writes. Unless 'paxoskv follow cutover'"
                 + " still runs, repeat it, or run 'paxoskv follow abort'";

@@ -6,18 +6,26 @@ import dev.paxoskv.etcd.AlarmResponse;
 import dev.paxoskv.etcd.AlarmType;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.AuthUserListRequest;
+import dev.paxoskv.etcd.ClusterGrpc;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.Member;
+import dev.paxoskv.etcd.MemberListRequest;
+import dev.paxoskv.etcd.MemberListResponse;
+import dev.paxoskv.etcd.MoveLeaderRequest;
 import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.etcd.ResponseHeader;
+import dev.paxoskv.etcd.StatusRequest;
+import dev.paxoskv.etcd.StatusResponse;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
 import dev.paxoskv.node.follow.FollowException.Kind;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/** The followed etcd. Only the methods for the fence change it. Thread-safe. */
+/** The followed etcd. Only the methods for the fence and the leases change it. Thread-safe. */
 public final class Source implements Cutover.OldStore {
     /**
      * The fence is the alarm CORRUPT, because only that also stops deletions and the expiry of leases. Its invented member id is
@@ -25,13 +33,18 @@ public final class Source implements Cutover.OldStore {
      */
     private static final long ATTEMPT_BITS = 0xff_ffff;
 
+    /** For requests that an abort can do without. */
+    private static final Duration BRIEFLY = Duration.ofSeconds(3);
+
     private final Store store;
     private final long clusterId;
+    private final long followerId;
     private final long fenceBase;
 
     Source(Store store, long clusterId, long followerId) {
         this.store = store;
         this.clusterId = clusterId;
+        this.followerId = followerId;
         // the rotation keeps small ids apart, which people choose with --cluster-id
         fenceBase = (followerId ^ Long.rotateLeft(followerId, Integer.SIZE)) & ~ATTEMPT_BITS;
     }
@@ -42,6 +55,43 @@ public final class Source implements Cutover.OldStore {
 
     public long clusterId() {
         return clusterId;
+    }
+
+    /** Returns the same etcd at other addresses. */
+    Source at(Store other) {
+        return new Source(other, clusterId, followerId);
+    }
+
+    List<Member> members() {
+        var request = MemberListRequest.newBuilder().setLinearizable(true).build();
+        return store.atAnyMember(member -> {
+            MemberListResponse answer = member.call(ClusterGrpc.getMemberListMethod(), request);
+            identify(member, answer.getHeader());
+            return answer.getMembersList();
+        });
+    }
+
+    /** A new leader gives each lease its whole TTL. This does nothing for a single voter, or without the leader's address. */
+    @Override
+    public void renewLeases() {
+        List<Member> all = members();
+        for (StoreMember member : store.members()) {
+            StatusResponse status =
+                    member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), BRIEFLY);
+            identify(member, status.getHeader());
+            if (status.getLeader() == status.getHeader().getMemberId()) {
+                all.stream()
+                        .filter(other -> !other.getIsLearner() && other.getID() != status.getLeader())
+                        .findFirst()
+                        .ifPresent(next -> member.call(
+                                MaintenanceGrpc.getMoveLeaderMethod(),
+                                MoveLeaderRequest.newBuilder()
+                                        .setTargetID(next.getID())
+                                        .build(),
+                                BRIEFLY));
+                return;
+            }
+        }
     }
 
     /** Fails if an answer is from another cluster. */

@@ -10,17 +10,28 @@ import dev.paxoskv.etcd.SetFollowStateRequest;
  *
  * @param attempt the number of cut-overs that have begun
  * @param finalRevision the last revision of the fenced etcd once the cluster has all of it, and 0 before
+ * @param disarmed whether a command has seen that the fence of this attempt was broken
+ * @param holdsLeases whether the cluster is live, and waits for the proof that etcd has stopped
  */
-public record Stage(FollowPhase phase, long attempt, long finalRevision) {
+public record Stage(FollowPhase phase, long attempt, long finalRevision, boolean disarmed, boolean holdsLeases) {
+    Stage(FollowPhase phase, long attempt, long finalRevision) {
+        this(phase, attempt, finalRevision, false, false);
+    }
+
     public static Stage of(FollowStatus status) {
-        return new Stage(status.getPhase(), status.getAttempt(), status.getFinalRevision());
+        return new Stage(
+                status.getPhase(),
+                status.getAttempt(),
+                status.getFinalRevision(),
+                status.getDisarmed(),
+                status.getHoldsLeases());
     }
 
     Stage sealed() {
         return new Stage(FollowPhase.SEALED, attempt + 1, 0);
     }
 
-    Stage completeAt(long revision) {
+    Stage copiedUpTo(long revision) {
         return new Stage(FollowPhase.SEALED, attempt, revision);
     }
 
@@ -37,7 +48,7 @@ public record Stage(FollowPhase phase, long attempt, long finalRevision) {
                 .setExpectedPhase(phase)
                 .setExpectedAttempt(attempt)
                 .setPhase(next.phase)
-                .setFinalRevision(isComplete() ? finalRevision : next.finalRevision)
+                .setFinalRevision(isCopied() ? finalRevision : next.finalRevision)
                 .build();
     }
 
@@ -49,7 +60,7 @@ public record Stage(FollowPhase phase, long attempt, long finalRevision) {
         return phase == FollowPhase.LIVE;
     }
 
-    public boolean isComplete() {
+    public boolean isCopied() {
         return finalRevision != 0;
     }
 

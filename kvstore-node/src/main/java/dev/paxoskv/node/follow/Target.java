@@ -2,6 +2,7 @@ package dev.paxoskv.node.follow;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.etcd.ApplyRevisionsRequest;
+import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.FollowGrpc;
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.FollowReport;
@@ -90,6 +91,18 @@ public record Target(Store store) implements Cutover.NewStore {
         SetFollowStateRequest request = expected.requestFor(next);
         return Stage.of(conditionally(
                 FollowGrpc.getSetStateMethod(), request, now -> !Stage.of(now).equals(expected)));
+    }
+
+    @Override
+    public Stage remember(CutoverEvidence.Builder evidence) {
+        try {
+            return Stage.of(conditionally(FollowGrpc.getRememberMethod(), evidence.build(), _ -> true));
+        } catch (StoreFailure failure) {
+            if (failure.code() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+            }
+            return stage(); // a member has release 0.3
+        }
     }
 
     /** Copies while the cluster is in a stage. Returns its revision, which another follower may have raised instead. */

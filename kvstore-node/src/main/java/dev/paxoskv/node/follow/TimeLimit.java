@@ -29,4 +29,13 @@ final class TimeLimit {
             timer.shutdownNow();
         }
     }
+
+    static void sleep(Duration time) {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new FollowException(Kind.FAILED, "interrupted");
+        }
+    }
 }

@@ -71,6 +71,8 @@ final class PackageTable {
                     "follow",
                     Set.of(
                             "codec",
+                            "storage",
+                            "tls",
                             "snapshot",
                             "snapshot.etcd",
                             "etcdclient",

@@ -80,6 +80,7 @@ class EveryCommandIT {
                         "follow status",
                         "follow cutover",
                         "follow abort",
+                        "follow complete",
                         "follow promote");
     }
 

@@ -22,6 +22,7 @@ import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.Permission;
+import dev.paxoskv.etcd.RequestOp;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.Console;
@@ -31,6 +32,7 @@ import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +58,8 @@ class CutoverIT {
 
     @TempDir
     Path directory;
+
+    private final StopSignal signal = new StopSignal();
 
     @ParameterizedTest
     @ValueSource(
@@ -146,7 +151,15 @@ class CutoverIT {
                         stores.etcd.write(put("during", "switch", 0));
                     }))
                     .hasMessageContainingAll("somebody has disarmed", "Move the clients back");
+            stores.etcdProcess().kill();
+            assertThat(stores.expect(1, "status")).contains("disarmed").doesNotContain("fenced at");
+            assertThat(stores.expect(4, "promote", "--assume-stopped")).contains("must not be promoted");
+            stores.restartEtcd();
             stores.expect(0, "abort");
+
+            assertThatThrownBy(() -> cutOver(stores, TestCluster.PATIENCE, "fenced", _ -> signal.raise()))
+                    .hasMessageContainingAll("stopped by a signal", "Attempt 2 is aborted");
+            stores.etcd.write(put("after", "signal", 0));
 
             assertThat(stopped.start().awaitEnd(TestCluster.PATIENCE)).isEqualTo(143);
             long shell = Long.parseLong(Files.readString(pid).strip());
@@ -170,6 +183,46 @@ class CutoverIT {
 
                 assertThat(target.status().getReport().getObstaclesList()).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void evidenceComesBeforeTheClusterGoesLive() throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, true)) {
+            stores.start();
+            stores.etcd.write(IntStream.range(0, 129)
+                    .mapToObj(key -> put("k" + key, "", 0))
+                    .toArray(RequestOp[]::new));
+            String unmoved = "--client-address=" + stores.sourceUrl();
+            String noMetrics = "--source-metrics=" + stores.clientUrl();
+            assertThat(stores.expect(4, "cutover", "--dry-run", unmoved.replace("127.0.0.1", "127.0.0.77")))
+                    .contains("cannot use the node", "127.0.0.77");
+            assertThat(stores.expect(
+                            4,
+                            "cutover",
+                            "--dry-run",
+                            unmoved,
+                            "--client-cacert=" + TestCertificates.NODE.authority(),
+                            "--client-user=root:wrong"))
+                    .contains("authentication failed");
+            assertThat(stores.expect(4, "cutover", "--dry-run", noMetrics)).contains("without its metrics");
+            assertThat(stores.expect(
+                            0, "cutover", "--dry-run", "--max-pause=1m", unmoved, noMetrics, "--assume-no-clients"))
+                    .contains("129 puts", "single voter");
+
+            stores.expect(1, "cutover", "--max-pause=1m", "--switch=false", unmoved);
+            assertThat(stores.expect(4, "promote", "--timeout=3s")).contains("does not answer at --client-address");
+            String moved = "--client-address=" + stores.clientUrl();
+            stores.etcdProcess().pause();
+            assertThat(stores.expect(4, "promote", "--timeout=3s", moved)).contains("silence proves neither");
+            stores.etcdProcess().resume();
+            stores.expect(0, "promote", moved);
+
+            Path snapshot = directory.resolve("last.db");
+            assertThat(stores.expect(1, "complete", "--end-quorum=" + directory.resolve("etcd.db")))
+                    .contains("etcd was not changed");
+            assertThat(stores.expect(0, "complete", "--end-quorum=" + snapshot)).contains("added a voter", "completed");
+            assertThat(snapshot).isNotEmptyFile();
         }
     }
 
@@ -316,7 +369,7 @@ class CutoverIT {
     }
 
     /** A signal could not hit the moment. Like a killed process, the command sends nothing afterwards. */
-    private static void dieAfter(FollowedEtcd stores, String step) {
+    private void dieAfter(FollowedEtcd stores, String step) {
         assertThatThrownBy(() -> cutOver(stores, TestCluster.PATIENCE, step, _ -> {
                     throw new Death();
                 }))
@@ -324,7 +377,7 @@ class CutoverIT {
     }
 
     /** Runs a cut-over with an action after one step. etcd gets a key and two leases just before the fence. */
-    private static void cutOver(FollowedEtcd stores, Duration maxPause, String step, Consumer<Source> action) {
+    private void cutOver(FollowedEtcd stores, Duration maxPause, String step, Consumer<Source> action) {
         var endpoints = CommandLine.populateCommand(
                 new EndpointOptions(), stores.targetOptions().toArray(String[]::new));
         var options = CommandLine.populateCommand(
@@ -344,9 +397,17 @@ class CutoverIT {
                 }
             };
             SwitchScript script = new SwitchScript("true", TestCluster.PATIENCE);
-            try (CutoverSteps steps = new CutoverSteps(
-                    new Obstacles(source, target, client), script, maxPause, TestCluster.PATIENCE, progress)) {
-                new Cutover(target, source, progress).run(steps);
+            var settings = new Observer.Settings(List.of(), etcd.access(), List.of(), false, false, Duration.ZERO);
+            try (Observer observer = new Observer(source, target, settings, signal, progress);
+                    CutoverSteps steps = new CutoverSteps(
+                            new Obstacles(source, target, client),
+                            observer,
+                            script,
+                            maxPause,
+                            TestCluster.PATIENCE,
+                            directory,
+                            progress)) {
+                new Cutover(target, source, progress).run(steps, observer);
             }
         }
     }

@@ -2,21 +2,26 @@ package dev.paxoskv.node.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.SetFollowStateRequest;
+import dev.paxoskv.node.codec.FollowCodec;
 import dev.paxoskv.node.feature.FeatureLevel;
+import dev.paxoskv.node.follow.SimulatedEtcd.Client;
+import dev.paxoskv.node.follow.SimulatedEtcd.Data;
 import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the real {@link Cutover} and the real transitions of {@link FollowState} against a model of etcd. A seed decides how commands interleave, when they die, and which
+ * Runs the real {@link Cutover} and the real transitions of {@link FollowState} against a model of etcd. A seed decides how commands interleave, when they die or get a signal, what a switch misses, and which
  * requests get lost, lose their answer, or arrive late.
  *
  * <p>There are no threads: to take a step, a command runs again from its start with the answers that it has got, up to its next
@@ -34,16 +39,22 @@ final class CutoverSimulation {
         LATE_COPY_ACCEPTED,
         FENCE_NOT_VERIFIED,
         REVISION_NOT_VERIFIED,
-        EARLIER_FENCES_LEFT
+        EARLIER_FENCES_LEFT,
+        CLIENTS_NOT_SEEN,
+        ADDRESS_NOT_TRIED,
+        SILENCE_TAKEN_FOR_A_STOP,
+        LEASES_NOT_HELD,
+        SEALED_CLUSTER_RENEWS,
+        DISARMING_FORGOTTEN,
+        SIGNAL_KILLS
     }
 
     private enum Kind {
         CUTOVER,
         ABORT,
-        PROMOTE
+        PROMOTE,
+        COMPLETE
     }
-
-    private record Data(long revision, long leases) {}
 
     private static final class Suspended extends RuntimeException {
         Suspended() {
@@ -55,14 +66,14 @@ final class CutoverSimulation {
     private final Defect defect;
     private final List<Command> commands = new ArrayList<>();
     private final List<Supplier<?>> late = new ArrayList<>();
-    private final Set<Long> alarms = new TreeSet<>();
+    private final SimulatedEtcd etcd = new SimulatedEtcd();
 
-    /** In these runs, somebody disarms etcd while the only command copies. At other times, no protocol could notice it. */
+    /** In these runs, somebody disarms etcd while the only command copies or switches. At other times, no protocol could notice it. */
     private final boolean meddling;
 
     private int faultPercent;
-    private Data old = new Data(1, 0);
-    private Data copy = old;
+
+    private Data copy = etcd.data;
     private FollowState state = FollowState.following(1);
     private Stage current = new Stage(FollowPhase.FOLLOWING, 0, 0);
 
@@ -75,7 +86,7 @@ final class CutoverSimulation {
 
     /** Returns the stage at the end of the faults. Throws an {@link AssertionError} if a promise is broken. */
     Stage run() {
-        for (int steps = random.nextInt(300); steps > 0; steps--) {
+        for (int steps = random.nextInt(400); steps > 0; steps--) {
             step();
             checkSafety();
         }
@@ -91,18 +102,23 @@ final class CutoverSimulation {
 
     private void step() {
         int choice = random.nextInt(100);
-        if (choice < 15) {
-            write();
+        passTime();
+        if (choice == 0 && current.isCopied()) {
+            etcd.stop();
+        } else if (choice < 3 && !commands.isEmpty()) {
+            commands.get(random.nextInt(commands.size())).isSignaled = true;
+        } else if (choice < 15) {
+            etcd.write(random.nextBoolean());
         } else if (choice < 18) {
             Stage seen = current;
-            Data read = old;
+            Data read = etcd.data;
             if (seen.isFollowing()) {
                 late.add(() -> apply(seen, read)); // from "follow run"
             }
         } else if (choice < 22 && !late.isEmpty()) {
             deliver();
         } else if (commands.isEmpty() || (choice < 32 && commands.size() < 3 && !meddling)) {
-            commands.add(new Command(Kind.values()[random.nextInt(3)]));
+            commands.add(new Command(Kind.values()[random.nextInt(Kind.values().length)]));
         } else {
             int index = random.nextInt(commands.size());
             boolean dies = choice >= 97;
@@ -112,11 +128,32 @@ final class CutoverSimulation {
         }
     }
 
-    private void write() {
-        if (alarms.isEmpty()) {
-            old = random.nextBoolean()
-                    ? new Data(old.revision() + 1, old.leases())
-                    : new Data(old.revision(), old.leases() + 1);
+    private void passTime() {
+        if (random.nextBoolean()) {
+            if (etcd.client != Client.MOVED && etcd.runs) {
+                etcd.lease.renewAtEtcd();
+            } else if (state.rejection() == null || defect == Defect.SEALED_CLUSTER_RENEWS) {
+                etcd.lease.renewAtCluster();
+            }
+        }
+        etcd.lease.tick(
+                etcd.acceptsWrites(), state.isLive() && (!current.holdsLeases() || defect == Defect.LEASES_NOT_HELD));
+    }
+
+    private Stage commit(@Nullable FollowState next) {
+        state = Objects.requireNonNullElse(next, state);
+        current = new Stage(
+                FollowPhase.valueOf(state.phase().name()),
+                state.attempt(),
+                state.finalRevision(),
+                state.cutover().disarmed(),
+                state.cutover().holdsLeases());
+        return current;
+    }
+
+    static void require(boolean promise, String symptom) {
+        if (!promise) {
+            throw new AssertionError(symptom);
         }
     }
 
@@ -133,30 +170,43 @@ final class CutoverSimulation {
 
     private void checkSafety() {
         if (current.isLive()) {
-            assertThat(alarms).as("both stores accept writes").isNotEmpty();
-            assertThat(copy).as("the copy differs").isEqualTo(old);
+            require(!etcd.alarms.isEmpty(), "both stores accept writes");
+            require(copy.equals(etcd.data), "the copy differs");
+            require(!etcd.runs || etcd.client != Client.STREAMS_FROM_ETCD, "a client is left behind");
+            require(etcd.addressLeadsToCluster, "no client can connect");
         }
     }
 
-    /** Whatever has happened, one command gives one store the writes. */
+    /** Whatever has happened, one command gives one store the writes, and one more completes a cut-over. */
     private void recover() {
-        boolean aborts = !current.isLive() && random.nextBoolean();
-        Command last = new Command(aborts ? Kind.ABORT : Kind.CUTOVER);
+        boolean aborts = !current.isLive() && (current.disarmed() || etcd.hasUnreportedWrite || random.nextBoolean());
+        etcd.runs |= aborts || !current.isCopied();
+        etcd.client = Client.MOVED;
+        etcd.addressLeadsToCluster = true;
+        finish(aborts ? Kind.ABORT : Kind.CUTOVER);
+        require(aborts ? etcd.acceptsWrites() && current.isFollowing() : current.isLive(), "no store accepts writes");
+        etcd.runs = aborts;
+        finish(Kind.COMPLETE);
+        require(!current.holdsLeases(), "leases never expire");
+    }
+
+    private void finish(Kind kind) {
+        Command last = new Command(kind);
         for (int steps = 0; last.step(); steps++) {
-            assertThat(steps).as("a command does not end").isLessThan(100);
+            require(steps < 100, "a command does not end");
             checkSafety();
         }
         checkSafety();
-        assertThat(aborts ? alarms.isEmpty() && current.isFollowing() : current.isLive())
-                .as("no store accepts writes")
-                .isTrue();
     }
 
-    private final class Command implements Cutover.NewStore, Cutover.OldStore, Cutover.Steps {
+    private final class Command implements Cutover.NewStore, Cutover.OldStore, Cutover.Steps, Promotion.Evidence {
         private final Kind kind;
         private final List<Object> answers = new ArrayList<>();
         private int position;
         private boolean hasSent;
+        private boolean isSignaled;
+        private boolean hadFault;
+        private long sealedAttempt;
 
         Command(Kind kind) {
             this.kind = kind;
@@ -167,21 +217,39 @@ final class CutoverSimulation {
             position = 0;
             hasSent = false;
             Cutover cutover = new Cutover(this, this, _ -> {});
+            Promotion promotion = new Promotion(this, this, _ -> {});
+            if (isSignaled && defect == Defect.SIGNAL_KILLS) {
+                return fail();
+            }
             try {
                 Stage result = switch (kind) {
-                    case CUTOVER -> cutover.run(this);
+                    case CUTOVER -> cutover.run(this, this);
                     case ABORT -> cutover.abort();
-                    case PROMOTE -> Cutover.promote(this);
+                    case PROMOTE -> promotion.promote(stage());
+                    case COMPLETE -> promotion.complete(stage());
                 };
                 assertThat(kind == Kind.ABORT ? current.hasAborted(result.attempt()) : current.isLive())
                         .as("a command reports a false success")
                         .isTrue();
                 return false;
             } catch (FollowException _) {
-                return false;
+                return fail();
             } catch (Suspended _) {
                 return true;
             }
+        }
+
+        /** A command that reaches both stores leaves no attempt of its own half done. */
+        private boolean fail() {
+            require(
+                    hadFault || !current.equals(new Stage(FollowPhase.SEALED, sealedAttempt, 0)),
+                    "the pause does not end");
+            return false;
+        }
+
+        private <T> T askEtcd(Supplier<T> effect) {
+            return request(() -> etcd.runs ? Optional.of(effect.get()) : Optional.<T>empty())
+                    .orElseThrow(() -> new FollowException(FollowException.Kind.UNAVAILABLE, "connection refused"));
         }
 
         @SuppressWarnings("unchecked") // each run of a command sends the same requests
@@ -204,6 +272,7 @@ final class CutoverSimulation {
             if (random.nextInt(100) >= faultPercent) {
                 return effect.get();
             }
+            hadFault = true;
             // the first try may arrive late; the second one may arrive, and then its answer too
             if (!meddling && random.nextBoolean()) {
                 late.add(effect);
@@ -224,12 +293,14 @@ final class CutoverSimulation {
                 unfence(expected.attempt());
             }
             Stage now = request(() -> {
+                Stage before = current;
                 Stage after = transition(expected, next);
-                assertThat(kind == Kind.CUTOVER && current.isComplete() && after.isFollowing())
-                        .as("an automatic abort strands clients")
-                        .isFalse();
-                current = after;
-                return current;
+                require(
+                        kind != Kind.CUTOVER || !before.isCopied() || !after.isFollowing(),
+                        "an automatic abort strands clients");
+                sealedAttempt = before.isFollowing() ? after.attempt() : sealedAttempt;
+                etcd.hasUnreportedWrite &= !after.isFollowing();
+                return after;
             });
             return defect == Defect.ABORT_ASSUMED_TO_SUCCEED && next.isFollowing() ? next : now;
         }
@@ -242,33 +313,53 @@ final class CutoverSimulation {
                     defect == Defect.CHANGE_IGNORES_ATTEMPT ? current.attempt() : request.getExpectedAttempt(),
                     FollowOperation.Phase.valueOf(request.getPhase().name()),
                     ignoresRecord ? current.finalRevision() : request.getFinalRevision());
-            state = Objects.requireNonNullElse(
-                    state.after(step, copy.revision(), FeatureLevel.MIGRATION.number()), state);
-            return new Stage(FollowPhase.valueOf(state.phase().name()), state.attempt(), state.finalRevision());
+            return commit(state.after(step, copy.revision(), FeatureLevel.MIGRATION.number()));
+        }
+
+        @Override
+        public Stage remember(CutoverEvidence.Builder evidence) {
+            return request(() -> {
+                etcd.hasUnreportedWrite &= !evidence.getDisarmed();
+                FollowState before = state;
+                Stage answer = commit(state.after(FollowCodec.evidence(evidence.build())));
+                if (defect == Defect.DISARMING_FORGOTTEN && evidence.getDisarmed()) {
+                    commit(before);
+                }
+                return answer;
+            });
+        }
+
+        @Override
+        public void renewLeases() {
+            askEtcd(() -> {
+                etcd.lease.extendInEtcd();
+                return true;
+            });
         }
 
         @Override
         public void fence(long attempt) {
-            request(() -> alarms.add(attempt));
+            askEtcd(() -> etcd.alarms.add(attempt));
         }
 
         @Override
         public void unfence(long attempt) {
-            request(() -> alarms.removeIf(alarm -> alarm == attempt || defect == Defect.ONE_FENCE_FOR_ALL_ATTEMPTS));
+            askEtcd(() ->
+                    etcd.alarms.removeIf(alarm -> alarm == attempt || defect == Defect.ONE_FENCE_FOR_ALL_ATTEMPTS));
         }
 
         @Override
         public List<Long> fences() {
-            return request(() -> defect == Defect.FENCE_NOT_VERIFIED && alarms.isEmpty()
+            return askEtcd(() -> defect == Defect.FENCE_NOT_VERIFIED && etcd.alarms.isEmpty()
                     ? List.of(current.attempt())
-                    : alarms.stream()
+                    : etcd.alarms.stream()
                             .filter(alarm -> defect != Defect.EARLIER_FENCES_LEFT || alarm == current.attempt())
                             .toList());
         }
 
         @Override
         public long revision() {
-            return request(() -> (defect == Defect.REVISION_NOT_VERIFIED ? copy : old).revision());
+            return askEtcd(() -> (defect == Defect.REVISION_NOT_VERIFIED ? copy : etcd.data).revision());
         }
 
         @Override
@@ -278,20 +369,24 @@ final class CutoverSimulation {
 
         @Override
         public Stage inTime(Supplier<Stage> work) {
-            return work.get(); // each request can time out anyway
+            requireNoSignal();
+            Stage copied = work.get(); // each request can time out anyway
+            requireNoSignal();
+            return copied;
         }
 
-        @Override
-        public boolean briefly(Supplier<Boolean> question) {
-            return question.get();
+        private void requireNoSignal() {
+            if (request(() -> isSignaled)) {
+                throw new FollowException(FollowException.Kind.FAILED, "a signal");
+            }
         }
 
         @Override
         public long copyRest(Stage sealed) {
-            Data read = request(() -> {
-                Data fenced = old;
+            Data read = askEtcd(() -> {
+                Data fenced = etcd.data;
                 if (meddling && faultPercent > 0 && random.nextBoolean()) {
-                    meddle();
+                    etcd.meddle(random.nextBoolean());
                 }
                 return fenced;
             });
@@ -301,23 +396,65 @@ final class CutoverSimulation {
             return read.revision();
         }
 
-        /** Disarms etcd for good, or for one write. */
-        private void meddle() {
-            if (random.nextBoolean()) {
-                alarms.clear();
-            } else {
-                old = new Data(old.revision() + 1, old.leases());
-            }
-        }
-
         @Override
         public void recheck() {
             request(() -> true);
         }
 
         @Override
-        public void switchClients(Stage complete) {
+        public void switchClients(Stage copied) {
+            request(() -> {
+                if (meddling && faultPercent > 0 && etcd.runs && random.nextBoolean()) {
+                    etcd.meddle(random.nextBoolean());
+                    etcd.hasUnreportedWrite = true;
+                }
+                etcd.switchClients(random);
+                return true;
+            });
+        }
+
+        @Override
+        public void recordSurvey(Stage stage) {
             request(() -> true);
+        }
+
+        @Override
+        public Promotion.Presence presence() {
+            try {
+                boolean runs = request(() -> etcd.runs);
+                return new Promotion.Presence(runs ? this : null, runs ? List.of("etcd") : List.of(), List.of());
+            } catch (FollowException _) {
+                return new Promotion.Presence(
+                        null, List.of(), defect == Defect.SILENCE_TAKEN_FOR_A_STOP ? List.of() : List.of("etcd"));
+            }
+        }
+
+        @Override
+        public List<String> clientsOfEtcd() {
+            return askEtcd(() -> etcd.client == Client.STREAMS_FROM_ETCD && defect != Defect.CLIENTS_NOT_SEEN)
+                    ? List.of("a stream")
+                    : List.of();
+        }
+
+        @Override
+        public void requireClientAddress() {
+            if (!request(() -> etcd.addressLeadsToCluster || defect == Defect.ADDRESS_NOT_TRIED)) {
+                throw FollowException.conflict("no handshake");
+            }
+        }
+
+        @Override
+        public boolean eventually(BooleanSupplier check) {
+            try {
+                return check.getAsBoolean();
+            } catch (FollowException _) {
+                return check.getAsBoolean();
+            }
+        }
+
+        @Override
+        public void continuously(Runnable check) {
+            check.run();
         }
     }
 }

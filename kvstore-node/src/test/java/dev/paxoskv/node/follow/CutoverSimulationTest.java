@@ -41,7 +41,15 @@ class CutoverSimulationTest {
         "LATE_COPY_ACCEPTED, the copy differs",
         "FENCE_NOT_VERIFIED, both stores accept writes",
         "REVISION_NOT_VERIFIED, the copy differs",
-        "EARLIER_FENCES_LEFT, no store accepts writes"
+        "EARLIER_FENCES_LEFT, no store accepts writes",
+        "CLIENTS_NOT_SEEN, a client is left behind",
+        "ADDRESS_NOT_TRIED, no client can connect",
+        "SILENCE_TAKEN_FOR_A_STOP, a lock has two owners",
+        "SILENCE_TAKEN_FOR_A_STOP, the copy differs",
+        "LEASES_NOT_HELD, a lock has two owners",
+        "SEALED_CLUSTER_RENEWS, etcd breaks a confirmed renewal",
+        "DISARMING_FORGOTTEN, the copy differs",
+        "SIGNAL_KILLS, the pause does not end"
     })
     void findsPlantedDefect(Defect defect, String symptom) {
         assertThat(LongStream.range(0, 100_000)

@@ -160,6 +160,18 @@ final class FollowedEtcd implements AutoCloseable {
         restartNode();
     }
 
+    String clientUrl() {
+        return url(nodePorts.grpc());
+    }
+
+    String sourceUrl() {
+        return url(etcdPorts.grpc());
+    }
+
+    NodeProcess etcdProcess() {
+        return etcdProcess;
+    }
+
     void restartEtcd() {
         restart(etcdProcess, etcd);
     }
@@ -192,7 +204,8 @@ final class FollowedEtcd implements AutoCloseable {
     }
 
     private List<String> words(String... command) {
-        boolean hasSource = !Set.of("status", "promote").contains(command[0]);
+        boolean hasSource = !command[0].equals("status")
+                && (secure || !Set.of("promote", "complete").contains(command[0]));
         return Stream.of(
                         List.of("follow"),
                         List.of(command),

@@ -34,7 +34,7 @@ final class FollowAbortCommand extends TargetCommand {
             console.out()
                     .println((found.isFollowing() ? "no attempt was open" : "aborted attempt " + found.attempt())
                             + "; the cluster follows, and has removed its fences from etcd");
-            if (found.isComplete()) {
+            if (found.isCopied()) {
                 console.err().println("warning: --switch may have run. Make sure that all clients use etcd");
             }
             source.alarms()

@@ -27,6 +27,7 @@ public final class FollowCommand {
                 .addSubcommand(new FollowStatusCommand(console))
                 .addSubcommand(new FollowCutoverCommand(console))
                 .addSubcommand(new FollowAbortCommand(console))
-                .addSubcommand(new FollowPromoteCommand(console));
+                .addSubcommand(new FollowPromoteCommand(console))
+                .addSubcommand(new FollowCompleteCommand(console));
     }
 }

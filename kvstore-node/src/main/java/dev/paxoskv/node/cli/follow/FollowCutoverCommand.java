@@ -4,19 +4,21 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.cli.compare.SourceOptions;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.follow.Cutover;
 import dev.paxoskv.node.follow.CutoverSteps;
 import dev.paxoskv.node.follow.FirstContact;
+import dev.paxoskv.node.follow.Observer;
 import dev.paxoskv.node.follow.Obstacles;
 import dev.paxoskv.node.follow.Source;
 import dev.paxoskv.node.follow.Stage;
+import dev.paxoskv.node.follow.StopSignal;
 import dev.paxoskv.node.follow.SwitchScript;
 import dev.paxoskv.node.follow.Target;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "After a crash, repeat the command, or run 'paxoskv follow abort'. Until then, etcd may reject writes.",
+            "Copied leases expire only once etcd has stopped. Unless --switch stops it, run 'paxoskv follow complete' later.",
             "",
             "Examples:",
             "  paxoskv follow cutover --source etcd1:2379 --dry-run",
@@ -39,6 +42,12 @@ import picocli.CommandLine.Option;
 final class FollowCutoverCommand extends TargetCommand {
     @Mixin
     private SourceOptions sourceOptions = new SourceOptions();
+
+    @Mixin
+    private EvidenceOptions evidence = new EvidenceOptions();
+
+    @Mixin
+    private WorkDirectory work = new WorkDirectory();
 
     @Option(
             names = "--switch",
@@ -73,17 +82,22 @@ final class FollowCutoverCommand extends TargetCommand {
     int run(Target target) {
         requireSensible("--max-pause", maxPause);
         SwitchScript script = script();
-        long start = System.nanoTime();
-        Consumer<String> progress = line ->
-                console.err().println(String.format(Locale.ROOT, "%7.3fs %s", (System.nanoTime() - start) / 1e9, line));
+        Consumer<String> progress = progress();
+        StopSignal signal = new StopSignal();
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout());
                 RestClient client = endpoints.connect()) {
             Source source = FirstContact.with(etcd, target);
             Obstacles obstacles = new Obstacles(source, target, client);
-            try (CutoverSteps steps = new CutoverSteps(obstacles, script, maxPause, endpoints.timeout(), progress)) {
-                return dryRun
-                        ? check(target.stage(), steps)
-                        : printLive(new Cutover(target, source, progress).run(steps));
+            try (Observer observer =
+                            new Observer(source, target, evidence.settings(console, etcd, target), signal, progress);
+                    CutoverSteps steps = new CutoverSteps(
+                            obstacles, observer, script, maxPause, endpoints.timeout(), work.path(), progress)) {
+                if (dryRun) {
+                    return check(target.stage(), steps);
+                }
+                Cutover cutover = new Cutover(target, source, progress);
+                Duration timeToAbort = maxPause.plus(endpoints.timeout().multipliedBy(4));
+                return printLive(signal.guard(timeToAbort, progress, () -> cutover.run(steps, observer)));
             }
         }
     }

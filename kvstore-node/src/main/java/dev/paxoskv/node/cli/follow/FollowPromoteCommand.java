@@ -1,29 +1,55 @@
 package dev.paxoskv.node.cli.follow;
 
 import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.follow.Cutover;
+import dev.paxoskv.node.cli.compare.SourceOptions;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.follow.FirstContact;
+import dev.paxoskv.node.follow.Observer;
+import dev.paxoskv.node.follow.Promotion;
+import dev.paxoskv.node.follow.Stage;
+import dev.paxoskv.node.follow.StopSignal;
 import dev.paxoskv.node.follow.Target;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
-/** {@code paxoskv follow promote}: the last step of a cut-over. It works without etcd, which the switch may have stopped. */
+/** {@code paxoskv follow promote}: the steps of a cut-over after the switch. */
 @Command(
         name = "promote",
         description = "Finish a cut-over whose copy is complete, after you have disconnected all clients from etcd.",
         footer = {
             "",
-            "The command does not contact etcd. Never run it after somebody has disarmed etcd's alarm by hand.",
-            "While etcd runs, 'paxoskv follow cutover --switch true' does the same, and checks the alarm first.",
+            "The command asks for the same evidence as 'paxoskv follow cutover'. The cluster remembers the addresses,",
+            "so --source is only needed for certificates or a login.",
             "",
             "Example:",
             "  paxoskv follow promote"
         })
 final class FollowPromoteCommand extends TargetCommand {
+    @ArgGroup(exclusive = false)
+    private @Nullable SourceOptions sourceOptions;
+
+    @Mixin
+    private EvidenceOptions evidence = new EvidenceOptions();
+
     FollowPromoteCommand(Console console) {
         super(console);
     }
 
     @Override
     int run(Target target) {
-        return printLive(Cutover.promote(target));
+        Consumer<String> progress = progress();
+        Stage stage = target.stage();
+        try (Store etcd = connect(sourceOptions);
+                Observer observer = new Observer(
+                        FirstContact.recorded(etcd, target),
+                        target,
+                        evidence.settings(console, etcd, target),
+                        new StopSignal(),
+                        progress)) {
+            return printLive(new Promotion(target, observer, progress).promote(stage));
+        }
     }
 }

@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.follow.Obstacles;
+import dev.paxoskv.node.follow.Stage;
 import dev.paxoskv.node.follow.Target;
 import dev.paxoskv.node.input.Times;
 import java.time.Duration;
@@ -44,7 +45,9 @@ final class FollowStatusCommand extends TargetCommand {
         lines.add("state:       " + state(status));
         lines.add("revision:    " + status.getRevision());
         if (status.getFinalRevision() != 0) {
-            lines.add("etcd:        fenced at revision " + status.getFinalRevision());
+            lines.add("etcd:        " + (status.getDisarmed() ? "disarmed after" : "fenced at") + " revision "
+                    + status.getFinalRevision());
+            lines.add("cut-over:    " + (isComplete(status) ? "complete" : "not complete"));
         } else if (status.getReportAgeMillis() >= 0) {
             lines.add("etcd:        revision " + report.getSourceRevision() + ago(status.getReportAgeMillis()));
             lines.add("lag:         " + report.getLagMillis() + " ms");
@@ -62,6 +65,10 @@ final class FollowStatusCommand extends TargetCommand {
         return status.getPhase().name().toLowerCase(Locale.ROOT);
     }
 
+    private static boolean isComplete(FollowStatus status) {
+        return Stage.of(status).isLive() && !status.getHoldsLeases();
+    }
+
     private static String ago(long millis) {
         return ", " + Times.span(Duration.ofMillis(millis)) + " ago";
     }
@@ -70,6 +77,8 @@ final class FollowStatusCommand extends TargetCommand {
         FollowReport report = status.getReport();
         ObjectNode json = OutputJson.object()
                 .put("state", state(status))
+                .put("complete", isComplete(status))
+                .put("disarmed", status.getDisarmed())
                 .put("attempt", status.getAttempt())
                 .put("revision", status.getRevision())
                 .put("final_revision", status.getFinalRevision())

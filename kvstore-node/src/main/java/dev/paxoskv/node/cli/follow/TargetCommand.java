@@ -4,11 +4,19 @@ import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.compare.SourceOptions;
 import dev.paxoskv.node.cli.compare.Stores;
 import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.etcdclient.StoreAccess;
+import dev.paxoskv.node.follow.Obstacles;
 import dev.paxoskv.node.follow.Stage;
 import dev.paxoskv.node.follow.Target;
+import dev.paxoskv.node.tls.ClientTls;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A command that is connected to the following cluster. */
 abstract class TargetCommand extends ClientCommand {
@@ -30,7 +38,24 @@ abstract class TargetCommand extends ClientCommand {
         console.out()
                 .println("the cluster is live, and continues after revision " + live.finalRevision()
                         + " of etcd. Stop etcd, and never disarm its alarm");
+        Obstacles.afterwards(live).forEach(warning -> console.err().println("warning: " + warning));
         return ExitCode.OK;
+    }
+
+    /** Prints each line with the time since this call. */
+    final Consumer<String> progress() {
+        long start = System.nanoTime();
+        return line ->
+                console.err().println(String.format(Locale.ROOT, "%7.3fs %s", (System.nanoTime() - start) / 1e9, line));
+    }
+
+    /** Without {@code --source}, only the addresses that the cluster remembers are tried, and without credentials. */
+    final Store connect(@Nullable SourceOptions given) {
+        return given != null
+                ? given.connect(console, endpoints.timeout())
+                : new Store(
+                        List.of(),
+                        new StoreAccess("--source-", () -> new ClientTls(null, null), null, null, endpoints.timeout()));
     }
 
     static void requireSensible(String option, Duration value) {

@@ -1,0 +1,133 @@
+package dev.paxoskv.node.cli.follow;
+
+import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.client.internal.http.Terms;
+import dev.paxoskv.client.internal.http.UserPassword;
+import dev.paxoskv.client.internal.tls.TlsException;
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.PasswordPrompt;
+import dev.paxoskv.node.cli.common.TextInput;
+import dev.paxoskv.node.cli.login.PasswordFile;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.etcdclient.StoreAccess;
+import dev.paxoskv.node.follow.Observer;
+import dev.paxoskv.node.follow.Target;
+import dev.paxoskv.node.tls.ClientTls;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options for what must be seen before the cluster goes live. */
+final class EvidenceOptions {
+    @Option(
+            names = "--client-address",
+            paramLabel = "URL[,URL...]",
+            description = "Go live only if this cluster answers at these addresses of the clients."
+                    + " Without other --client options, this uses the certificates and the login of --source.")
+    private List<String> addresses = List.of();
+
+    @Option(
+            names = "--client-cacert",
+            paramLabel = "FILE",
+            description = "The CA certificates that the clients trust (PEM).")
+    private @Nullable Path authorities;
+
+    @Option(names = "--client-cert", paramLabel = "FILE", description = "The certificate of a client (PEM).")
+    private @Nullable Path certificate;
+
+    @Option(names = "--client-key", paramLabel = "FILE", description = "The private key of --client-cert (PEM).")
+    private @Nullable Path key;
+
+    @Option(names = "--client-user", paramLabel = "NAME[:PASSWORD]", description = "The login of a client.")
+    private @Nullable String user;
+
+    @Option(
+            names = "--client-password-file",
+            paramLabel = "FILE",
+            description = "Read the password of --client-user from this file; '-' reads standard input.")
+    private @Nullable String passwordFile;
+
+    @Option(
+            names = "--source-metrics",
+            paramLabel = "URL[,URL...]",
+            description = "Where etcd's members serve /metrics, if not at their client URLs.")
+    private List<String> metrics = List.of();
+
+    @Option(
+            names = "--assume-no-clients",
+            description = "Do not look for clients that are left on etcd. They would read old data until it stops.")
+    private boolean assumesNoClients;
+
+    @Mixin
+    private StopOptions stop = new StopOptions();
+
+    Observer.Settings settings(Console console, Store etcd, Target target) {
+        boolean hasOwnAccess =
+                Stream.of(authorities, certificate, key, user, passwordFile).anyMatch(Objects::nonNull);
+        if (hasOwnAccess && addresses.isEmpty() && target.stage().isFollowing()) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "the certificates and the login of a client need --client-address");
+        }
+        boolean sourceIsSecure = etcd.members().stream().anyMatch(member -> Endpoints.isSecure(member.address()));
+        return new Observer.Settings(
+                parse(
+                        "--client-address",
+                        addresses,
+                        hasOwnAccess ? authorities != null || certificate != null : sourceIsSecure),
+                hasOwnAccess ? access(console, etcd.access().timeout()) : etcd.access(),
+                parse(
+                        "--source-metrics",
+                        metrics.stream()
+                                .map(list -> list.replaceAll("(?<!/)/metrics(?=,|$)", ""))
+                                .toList(),
+                        false),
+                assumesNoClients,
+                stop.assumesStopped,
+                stop.stoppedFor());
+    }
+
+    private static List<URI> parse(String option, List<String> given, boolean secure) {
+        try {
+            return given.isEmpty()
+                    ? List.of()
+                    : Endpoints.parseAll(
+                            String.join(",", given), () -> secure, new Terms(option, "--client-user", "certificates"));
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private StoreAccess access(Console console, Duration timeout) {
+        try {
+            ClientTls tls = ClientTls.read(authorities, certificate, key);
+            return new StoreAccess("--client-", () -> tls, login(console), null, timeout);
+        } catch (TlsException unusable) {
+            throw new CommandFailure(ExitCode.USAGE, "cannot use TLS for --client-address: " + unusable.getMessage());
+        }
+    }
+
+    private @Nullable UserPassword login(Console console) {
+        if (user == null) {
+            if (passwordFile != null) {
+                throw new CommandFailure(ExitCode.USAGE, "--client-password-file needs --client-user");
+            }
+            return null;
+        }
+        if (passwordFile != null) {
+            return new UserPassword(user, PasswordFile.read(new TextInput(console, passwordFile)));
+        }
+        return user.contains(":")
+                ? UserPassword.split(user)
+                : new UserPassword(
+                        user,
+                        PasswordPrompt.ask("Password of the client " + user + ": ", "--client-password-file FILE"));
+    }
+}

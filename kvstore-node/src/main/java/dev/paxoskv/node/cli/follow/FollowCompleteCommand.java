@@ -1,0 +1,78 @@
+package dev.paxoskv.node.cli.follow;
+
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.compare.SourceOptions;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.follow.FirstContact;
+import dev.paxoskv.node.follow.Observer;
+import dev.paxoskv.node.follow.Obstacles;
+import dev.paxoskv.node.follow.Promotion;
+import dev.paxoskv.node.follow.Stage;
+import dev.paxoskv.node.follow.StopSignal;
+import dev.paxoskv.node.follow.Target;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code paxoskv follow complete}: the last step of a cut-over, once etcd has stopped. */
+@Command(
+        name = "complete",
+        description = "Check that etcd has stopped, and let the leases that were copied from it expire.",
+        footer = {
+            "",
+            "The cluster remembers etcd's addresses, so --source is only needed for certificates or a login.",
+            "",
+            "Examples:",
+            "  paxoskv follow complete",
+            "  paxoskv follow complete --source etcd1:2379 --end-quorum last-etcd.db"
+        })
+final class FollowCompleteCommand extends TargetCommand {
+    @ArgGroup(exclusive = false)
+    private @Nullable SourceOptions sourceOptions;
+
+    @Mixin
+    private StopOptions stop = new StopOptions();
+
+    @Option(
+            names = "--end-quorum",
+            paramLabel = "FILE",
+            description = "Save a snapshot of the running etcd in this new file. Then remove all its members"
+                    + " but one, and add a voter that cannot start. Only a restore brings that etcd back.")
+    private @Nullable Path snapshot;
+
+    FollowCompleteCommand(Console console) {
+        super(console);
+    }
+
+    @Override
+    int run(Target target) {
+        Consumer<String> progress = progress();
+        Stage stage = target.stage();
+        Path file = snapshot;
+        if (file != null && stage.isLive() && !stage.holdsLeases()) {
+            progress.accept("no lease is held, so --end-quorum saves and changes nothing");
+        }
+        try (Store etcd = connect(sourceOptions);
+                Observer observer = new Observer(
+                        FirstContact.recorded(etcd, target), target, settings(etcd), new StopSignal(), progress)) {
+            Promotion promotion = new Promotion(target, observer, progress);
+            Stage now = file == null
+                    ? promotion.complete(stage)
+                    : promotion.complete(stage, () -> observer.endQuorum(file));
+            Obstacles.afterwards(now).forEach(warning -> console.err().println("warning: " + warning));
+            console.out().println("the cut-over is complete. Never start etcd again");
+            return ExitCode.OK;
+        }
+    }
+
+    private Observer.Settings settings(Store etcd) {
+        return new Observer.Settings(
+                List.of(), etcd.access(), List.of(), false, stop.assumesStopped, stop.stoppedFor());
+    }
+}

@@ -1,0 +1,241 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.etcd.ClusterGrpc;
+import dev.paxoskv.etcd.CutoverEvidence;
+import dev.paxoskv.etcd.EtcdSurvey;
+import dev.paxoskv.etcd.Member;
+import dev.paxoskv.etcd.MemberListRequest;
+import dev.paxoskv.node.etcdclient.StoreAccess;
+import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.follow.EtcdMembers.Running;
+import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.input.Visible;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Gathers the evidence for a {@link Promotion} in the real stores. Used by one thread. */
+public final class Observer implements Promotion.Evidence, AutoCloseable {
+    /** A connection that the switch has cut may hang, so the first try in a pause is short. Each next one gets twice the time. */
+    private static final Duration FIRST_TRY = Duration.ofMillis(300);
+
+    private static final Duration LONGEST_TRY = Duration.ofSeconds(5);
+    /** Presence, the fence, a new connection with its login, and the metrics. */
+    private static final int WAITS_OF_A_CHECK = 8;
+
+    private static final Duration RETRY = Duration.ofMillis(50);
+    private static final Duration ROUND = Duration.ofMillis(250);
+
+    /**
+     * What the administrator has chosen.
+     *
+     * @param clientAddresses empty for those that the cluster remembers
+     * @param metrics empty for etcd's client addresses
+     * @param assumesStopped whether silent members count as stopped
+     * @param stoppedFor how long etcd must stay stopped
+     */
+    public record Settings(
+            List<URI> clientAddresses,
+            StoreAccess clientAccess,
+            List<URI> metrics,
+            boolean assumesNoClients,
+            boolean assumesStopped,
+            Duration stoppedFor) {}
+
+    private final Source source;
+    private final Target target;
+    private final Settings settings;
+    private final StopSignal signal;
+    private final Consumer<String> progress;
+    private final EtcdMembers members;
+    private final EtcdMetrics metrics;
+    private final long ownId;
+    private EtcdSurvey survey;
+    private List<Running> running = List.of();
+    private Duration patience = LONGEST_TRY;
+    private boolean isConnected;
+
+    public Observer(Source source, Target target, Settings settings, StopSignal signal, Consumer<String> progress) {
+        this.source = source;
+        this.target = target;
+        this.settings = settings;
+        this.signal = signal;
+        this.progress = progress;
+        members = new EtcdMembers(source);
+        metrics = new EtcdMetrics(settings.metrics());
+        ownId = target.store().header().getClusterId();
+        survey = target.status().getSurvey();
+    }
+
+    StopSignal signal() {
+        return signal;
+    }
+
+    /** Tries before the pause all that it will need after the switch, and returns what would fail then. */
+    List<String> rehearse() {
+        survey = takeSurvey();
+        List<String> found = new ArrayList<>();
+        presence()
+                .silent()
+                .forEach(member -> found.add("cannot observe etcd's " + member
+                        + ". Add it to --source, or add --assume-stopped if it has stopped"));
+        if (survey.getMembersList().stream().anyMatch(member -> member.getOwnUrlsCount() == 0)) {
+            warn(
+                    "the addresses that etcd advertises are unreachable, so only --assume-stopped can tell that it has stopped");
+        }
+        if (found.isEmpty() && !running.isEmpty() && !settings.assumesNoClients()) {
+            metrics.clients(running, patience).forEach(calls -> progress.accept("etcd's " + calls));
+        }
+        progress.accept("clients that discover etcd's members bypass a balancer, and use "
+                + Visible.line(source.members().stream()
+                        .flatMap(member -> member.getClientURLsList().stream())
+                        .collect(Collectors.joining(", "))));
+        found.addAll(rehearseClients());
+        isConnected = true;
+        return found;
+    }
+
+    private List<String> rehearseClients() {
+        ClientPath path = clientPath();
+        if (path.addresses().isEmpty()) {
+            warn("without --client-address, nothing checks that the clients can connect to this cluster");
+            return List.of();
+        }
+        path.problems(Set.of(ownId, source.clusterId()), patience)
+                .forEach(problem -> warn("--client-address does not work yet: " + problem));
+        List<URI> nodes = new ArrayList<>();
+        for (Member node : target.store()
+                .call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
+                .getMembersList()) {
+            EtcdMembers.urls(node.getClientURLsList())
+                    .filter(url -> running.stream()
+                                    .noneMatch(member -> member.address().equals(url))
+                            && !path.addresses().contains(url))
+                    .filter(url -> Port.at(url, patience) == Port.OPEN)
+                    .findFirst()
+                    .ifPresentOrElse(
+                            nodes::add,
+                            () -> warn("cannot try --client-address at the node " + Visible.line(node.getName())
+                                    + ", because its client URL does not lead there from here"));
+        }
+        return path.problemsAt(nodes, ownId, patience, this::warn);
+    }
+
+    private EtcdSurvey takeSurvey() {
+        return members.survey(LONGEST_TRY).toBuilder()
+                .addAllClientAddresses(EtcdMembers.texts(settings.clientAddresses()))
+                .build();
+    }
+
+    @Override
+    public void recordSurvey(Stage stage) {
+        target.remember(CutoverEvidence.newBuilder().setAttempt(stage.attempt()).setSurvey(survey));
+        if (target.status().getSurvey().getMembersCount() == 0) {
+            warn(
+                    "the cluster cannot reach feature level 16, so it cannot hold the copied leases until etcd has stopped. Let the switch stop etcd");
+        }
+    }
+
+    @Override
+    public Promotion.Presence presence() {
+        if (survey.getMembersCount() == 0
+                && !members.find(survey, patience).running().isEmpty()) {
+            survey = takeSurvey(); // release 0.3 has begun this attempt
+            recordSurvey(target.stage());
+        }
+        EtcdMembers.Found found = members.find(survey, patience);
+        running = found.running();
+        return new Promotion.Presence(
+                running.stream()
+                        .min(Comparator.comparing(member -> member.status().getIsLearner()
+                                || member.status().getLeader() == 0))
+                        .map(member -> source.at(member.store()))
+                        .orElse(null),
+                running.stream().map(Running::name).toList(),
+                settings.assumesStopped() ? List.of() : found.silent());
+    }
+
+    @Override
+    public List<String> clientsOfEtcd() {
+        return settings.assumesNoClients() ? List.of() : metrics.clients(running, patience);
+    }
+
+    @Override
+    public void requireClientAddress() {
+        FollowException.refuse(
+                "this cluster does not answer at --client-address",
+                clientPath().problems(Set.of(ownId), patience.multipliedBy(4)));
+    }
+
+    private ClientPath clientPath() {
+        List<URI> given = settings.clientAddresses();
+        return new ClientPath(
+                given.isEmpty()
+                        ? EtcdMembers.urls(survey.getClientAddressesList()).toList()
+                        : given,
+                settings.clientAccess());
+    }
+
+    /** Giving up does not end the pause, so this tries for as long as a request may take. */
+    @Override
+    public boolean eventually(BooleanSupplier check) {
+        long end = System.nanoTime() + source.store().access().timeout().toNanos();
+        patience = isConnected ? FIRST_TRY : LONGEST_TRY;
+        while (true) {
+            try {
+                boolean passed = TimeLimit.within(
+                        patience.multipliedBy(WAITS_OF_A_CHECK),
+                        "etcd runs, but does not confirm its fence",
+                        check::getAsBoolean);
+                if (passed) {
+                    signal.check();
+                }
+                return passed;
+            } catch (FollowException | StoreFailure failure) {
+                signal.check();
+                if (System.nanoTime() - end > 0) {
+                    throw failure;
+                }
+            }
+            TimeLimit.sleep(RETRY);
+            patience = Duration.ofNanos(Math.min(2 * patience.toNanos(), LONGEST_TRY.toNanos()));
+        }
+    }
+
+    @Override
+    public void continuously(Runnable check) {
+        patience = LONGEST_TRY;
+        check.run();
+        progress.accept(
+                "etcd is down; checking for " + Times.span(settings.stoppedFor()) + " that nothing restarts it");
+        long end = System.nanoTime() + settings.stoppedFor().toNanos();
+        while (System.nanoTime() - end < 0) {
+            TimeLimit.sleep(ROUND);
+            signal.check();
+            check.run();
+        }
+    }
+
+    /** Saves a snapshot of etcd, and takes away its quorum for good. Fails unless it then has no leader. */
+    public void endQuorum(Path snapshot) {
+        var _ = presence();
+        new Retirement(source, () -> members.find(survey, LONGEST_TRY).running(), progress).run(snapshot);
+    }
+
+    private void warn(String text) {
+        progress.accept("warning: " + text);
+    }
+
+    @Override
+    public void close() {
+        metrics.close();
+        members.close();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.client.internal.http.Endpoints;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+
+/** What an attempt to open a TCP connection shows. */
+enum Port {
+    OPEN,
+    /** The host has answered that nothing listens. */
+    CLOSED,
+    /** A timeout, an unknown name or a missing route, which proves nothing. */
+    SILENT;
+
+    static Port at(URI address, Duration timeout) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(
+                    new InetSocketAddress(Endpoints.host(address), Endpoints.port(address)), (int) timeout.toMillis());
+            return OPEN;
+        } catch (ConnectException failed) {
+            // the system's own timeout has the same class
+            return String.valueOf(failed.getMessage()).contains("refused") ? CLOSED : SILENT;
+        } catch (IOException _) {
+            return SILENT;
+        }
+    }
+
+    /** Returns whether an address means something else on each machine. */
+    static boolean isLocal(URI address) {
+        InetAddress host = new InetSocketAddress(Endpoints.host(address), 0).getAddress();
+        return host != null && (host.isLoopbackAddress() || host.isAnyLocalAddress());
+    }
+}

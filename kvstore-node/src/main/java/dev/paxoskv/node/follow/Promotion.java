@@ -1,0 +1,199 @@
+package dev.paxoskv.node.follow;
+
+import static dev.paxoskv.node.follow.FollowException.conflict;
+import static dev.paxoskv.node.follow.FollowException.refuse;
+import static dev.paxoskv.node.follow.FollowException.with;
+
+import dev.paxoskv.etcd.CutoverEvidence;
+import dev.paxoskv.node.etcdclient.StoreFailure;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of a cut-over that cannot be undone, each after its evidence. {@code src-docs/internals/follow.md} gives the reasons.
+ *
+ * <ol>
+ *   <li>The cluster goes live if clients can reach it, and each member of etcd has stopped, or is fenced and has no clients.
+ *   <li>It lets copied leases expire once etcd has stopped, because a fenced etcd still renews them.
+ * </ol>
+ */
+public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<String> progress) {
+    static final String GO_BACK = "Move the clients back, and run 'paxoskv follow abort'";
+    static final String FINISH_OR_ABORT =
+            "The cluster stays sealed, so neither store accepts writes. Remove the cause, and repeat this"
+                    + " command or run 'paxoskv follow promote'. Or move the clients back, and run 'paxoskv follow abort'";
+    private static final String SILENT =
+            "silence proves neither that etcd is fenced nor that it has stopped. Check the options of"
+                    + " --source, or add --assume-stopped if you know that these members have stopped";
+
+    /**
+     * The members of etcd that have not provably stopped.
+     *
+     * @param etcd reaches a running member; null if none answers
+     * @param running describes those that answer
+     * @param silent describes the others
+     */
+    public record Presence(Cutover.@Nullable OldStore etcd, List<String> running, List<String> silent) {}
+
+    /** What can be observed of etcd and its clients. */
+    public interface Evidence {
+        /** Lets the cluster remember where later commands must look. */
+        void recordSurvey(Stage stage);
+
+        Presence presence();
+
+        /** Describes the clients of the members that {@link #presence} has last found running. */
+        List<String> clientsOfEtcd();
+
+        /** Fails unless the cluster answers at the address of the clients, if that is known. */
+        void requireClientAddress();
+
+        /** Repeats a check for a limited time while it fails. */
+        boolean eventually(BooleanSupplier check);
+
+        /** Repeats a check for the time in which a service manager would restart etcd. Its first failure counts. */
+        void continuously(Runnable check);
+    }
+
+    /** Makes the cluster live, and completes the cut-over if etcd has stopped. Returns the live stage. */
+    public Stage promote(Stage stage) {
+        Stage live = stage.isLive() ? stage : goLive(stage);
+        try {
+            return complete(live);
+        } catch (FollowException | StoreFailure failure) {
+            progress.accept("not complete: " + failure.getMessage());
+            return live;
+        }
+    }
+
+    private Stage goLive(Stage copied) {
+        if (!copied.isCopied()) {
+            throw conflict("no cut-over has fenced etcd and copied its last revision. Run 'paxoskv follow cutover'");
+        }
+        if (copied.disarmed() || !verify(copied)) {
+            throw abandon(copied);
+        }
+        progress.accept("verified that the cluster can take over");
+        Stage now;
+        try {
+            now = cluster.change(copied, copied.live());
+        } catch (FollowException | StoreFailure failure) {
+            throw with(failure, "The cluster may still be sealed. Run 'paxoskv follow promote' until it succeeds");
+        }
+        if (!now.isLive()) {
+            throw conflict("another command has ended attempt " + copied.attempt() + ". " + GO_BACK);
+        }
+        progress.accept("live: the cluster accepts writes");
+        return now;
+    }
+
+    /** Returns false for a broken fence, and fails if evidence is missing. */
+    private boolean verify(Stage copied) {
+        try {
+            return evidence.eventually(() -> verifyOnce(copied));
+        } catch (FollowException | StoreFailure failure) {
+            throw with(failure, FINISH_OR_ABORT);
+        }
+    }
+
+    /** Checks the fence first, so that no other failure hides a broken one, and last, so that the answer is fresh. */
+    private boolean verifyOnce(Stage copied) {
+        Presence presence = evidence.presence();
+        Cutover.OldStore etcd = presence.etcd();
+        if (etcd != null && !etcd.isFenced(copied)) {
+            return false;
+        }
+        refuse(SILENT, presence.silent());
+        evidence.requireClientAddress();
+        if (etcd == null) {
+            return true;
+        }
+        refuse(
+                "clients are left on etcd. Those that discover its members bypass a balancer, and leave only when etcd stops",
+                evidence.clientsOfEtcd());
+        return etcd.isFenced(copied);
+    }
+
+    /** Returns whether etcd answers, and has its fence. Fails if the fence is known to be broken. */
+    boolean confirmsFence(Stage copied) {
+        try {
+            if (!copied.disarmed()) {
+                Cutover.OldStore etcd = evidence.presence().etcd();
+                if (etcd == null || etcd.isFenced(copied)) {
+                    return etcd != null;
+                }
+            }
+        } catch (FollowException | StoreFailure _) {
+            return false;
+        }
+        throw abandon(copied);
+    }
+
+    /** Keeps all later commands from promoting the attempt. A cluster that cannot remember the reason aborts it. */
+    private FollowException abandon(Stage copied) {
+        FollowException failure = conflict(disarmed(copied));
+        try {
+            Stage now = cluster.remember(about(copied).setDisarmed(true));
+            if (now.equals(copied) && !now.disarmed()) {
+                cluster.change(copied, copied.aborted());
+            }
+            return with(failure, GO_BACK);
+        } catch (FollowException | StoreFailure unrecorded) {
+            return with(failure, "The cluster may not have recorded that: " + unrecorded.getMessage() + "\n" + GO_BACK);
+        }
+    }
+
+    /** Lets the copied leases expire, and fails unless etcd has stopped. Returns the stage afterwards. */
+    public Stage complete(Stage live) {
+        return complete(live, () -> evidence.continuously(() -> requireStopped(live)));
+    }
+
+    /** The same with another proof, which fails if etcd may still renew a lease. */
+    public Stage complete(Stage live, Runnable proof) {
+        if (!live.isLive()) {
+            throw conflict("the cluster is not live. Run 'paxoskv follow cutover' first");
+        }
+        if (!live.holdsLeases()) {
+            return live;
+        }
+        proof.run();
+        Stage now = cluster.remember(about(live).setStopped(true));
+        if (now.holdsLeases()) {
+            throw Cutover.overtaken();
+        }
+        progress.accept("completed: etcd has stopped, and each copied lease has its whole TTL");
+        return now;
+    }
+
+    private void requireStopped(Stage live) {
+        Presence presence = evidence.presence();
+        Cutover.OldStore etcd = presence.etcd();
+        if (etcd != null && isSeenOpen(etcd, live)) {
+            cluster.remember(about(live).setDisarmed(true));
+            throw conflict(disarmed(live));
+        }
+        refuse("etcd still runs, and can renew leases", presence.running());
+        refuse(SILENT, presence.silent());
+    }
+
+    private static boolean isSeenOpen(Cutover.OldStore etcd, Stage live) {
+        try {
+            return !etcd.isFenced(live);
+        } catch (FollowException | StoreFailure _) {
+            return false; // the caller refuses a running etcd anyway
+        }
+    }
+
+    private static CutoverEvidence.Builder about(Stage stage) {
+        return CutoverEvidence.newBuilder().setAttempt(stage.attempt());
+    }
+
+    static String disarmed(Stage stage) {
+        return "somebody has disarmed the alarm that fenced etcd at revision " + stage.finalRevision()
+                + (stage.isLive()
+                        ? ", so etcd may have writes that this cluster lacks. Stop etcd, and keep its data"
+                        : ", so this attempt must not be promoted");
+    }
+}
