@@ -90,6 +90,7 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
         try {
             steps.switchClients(copied);
         } catch (FollowException | StoreFailure failure) {
+            var _ = promotion.confirmsFence(copied); // etcd may be stopped before the next command can ask
             throw with(failure, Promotion.FINISH_OR_ABORT);
         }
         progress.accept("switched the clients");

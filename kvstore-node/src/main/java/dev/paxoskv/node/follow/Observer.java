@@ -86,12 +86,15 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 .silent()
                 .forEach(member -> found.add("cannot observe etcd's " + member
                         + ". Add it to --source, or add --assume-stopped if it has stopped"));
-        if (survey.getMembersList().stream().anyMatch(member -> member.getOwnUrlsCount() == 0)) {
-            warn(
-                    "the addresses that etcd advertises are unreachable, so only --assume-stopped can tell that it has stopped");
+        if (survey.getMembersList().stream()
+                .anyMatch(member -> member.getClientUrlsList().containsAll(member.getOwnUrlsList()))) {
+            warn("a peer port of etcd is out of reach. Unless the advertised client port refuses connections after"
+                    + " the stop, you will need --assume-stopped");
         }
         if (found.isEmpty() && !running.isEmpty() && !settings.assumesNoClients()) {
-            metrics.clients(running, patience).forEach(calls -> progress.accept("etcd's " + calls));
+            metrics.clients(running, patience)
+                    .forEach(calls ->
+                            progress.accept("with the watches of this command and of followers, etcd's " + calls));
         }
         progress.accept("clients that discover etcd's members bypass a balancer, and use "
                 + Visible.line(source.members().stream()
@@ -115,10 +118,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 .call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
                 .getMembersList()) {
             EtcdMembers.urls(node.getClientURLsList())
-                    .filter(url -> running.stream()
-                                    .noneMatch(member -> member.address().equals(url))
-                            && !path.addresses().contains(url))
-                    .filter(url -> Port.at(url, patience) == Port.OPEN)
+                    .filter(url -> Port.at(url, patience) == Port.OPEN && !leadsToEtcd(url))
                     .findFirst()
                     .ifPresentOrElse(
                             nodes::add,
@@ -126,6 +126,17 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                                     + ", because its client URL does not lead there from here"));
         }
         return path.problemsAt(nodes, ownId, patience, this::warn);
+    }
+
+    /** A node may advertise an address that it gets only with the switch. */
+    private boolean leadsToEtcd(URI url) {
+        boolean isKnown = survey.getMembersList().stream()
+                .anyMatch(member -> member.getClientUrlsList().contains(url.toString()));
+        return isKnown
+                || (settings.clientAddresses().contains(url)
+                        && new ClientPath(List.of(url), settings.clientAccess())
+                                .problems(Set.of(source.clusterId()), patience)
+                                .isEmpty());
     }
 
     private EtcdSurvey takeSurvey() {
