@@ -21,15 +21,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds out which members of etcd run. A member has stopped if a port that only its process would open refuses connections.
- * That is its peer port where possible: its client address may be redirected while old connections still reach it, and after
- * SIGTERM it closes the client port first. Used by one thread.
+ * Finds out which members of etcd run. A member has stopped if its peer port refuses connections. Its client address proves
+ * nothing: that may be redirected or closed while old connections still reach it, as after SIGTERM. Used by one thread.
  */
 final class EtcdMembers implements AutoCloseable {
     private static final Pattern TCP_URL = Pattern.compile("https?://([\\w.-]+|\\[[\\p{XDigit}:.]+]):\\d{1,5}");
@@ -49,43 +49,45 @@ final class EtcdMembers implements AutoCloseable {
         }
     }
 
-    /** The members that run, and descriptions of those that neither answer nor have provably stopped. */
-    record Found(List<Running> running, List<String> silent) {}
+    /**
+     * A member that neither answers nor has provably stopped.
+     *
+     * @param listens whether something accepts connections in its place, as a frozen member does, or one that rejects the login
+     */
+    record Doubt(long id, boolean listens, String text) {}
+
+    record Found(List<Running> running, List<Doubt> doubts) {}
 
     private final Source source;
     private final Map<URI, Store> connections = new ConcurrentHashMap<>();
     private final Map<URI, String> failures = new ConcurrentHashMap<>();
+    private final Set<URI> redirected = ConcurrentHashMap.newKeySet();
 
     EtcdMembers(Source source) {
         this.source = source;
     }
 
     /** Tries all addresses while etcd runs: one that fails already would prove nothing by failing later. */
-    EtcdSurvey survey(Duration timeout) {
-        List<Member> members = source.members();
+    EtcdSurvey survey(List<Member> members, Duration timeout) {
         List<Running> answers = ask(members.stream().flatMap(member -> urls(member.getClientURLsList())), timeout);
-        boolean reachesMost = 2 * answers.stream().map(Running::id).distinct().count() > members.size();
+
         return EtcdSurvey.newBuilder()
                 .setHost(thisHost())
-                .addAllMembers(Parallel.map(members.stream(), member -> survey(member, answers, reachesMost, timeout)))
+                .addAllMembers(Parallel.map(members.stream(), member -> survey(member, answers, timeout)))
                 .build();
     }
 
-    private static SurveyedMember survey(Member member, List<Running> answers, boolean reachesMost, Duration timeout) {
+    private static SurveyedMember survey(Member member, List<Running> answers, Duration timeout) {
         List<URI> advertised = urls(member.getClientURLsList()).toList();
         List<URI> peers = urls(member.getPeerURLsList()).toList();
         List<URI> reached = answers.stream()
                 .filter(answer -> answer.id() == member.getID())
                 .map(Running::address)
                 .toList();
-        List<URI> own =
-                peers.stream().filter(url -> Port.at(url, timeout) == Port.OPEN).toList();
-        if (own.isEmpty()) {
-            // a member that is down cannot be tried; if the others are reachable, its addresses are believed
-            own = reached.isEmpty() && reachesMost
-                    ? Stream.concat(peers.stream(), advertised.stream()).toList()
-                    : advertised.stream().filter(reached::contains).toList();
-        }
+        boolean isHere = reached.stream().anyMatch(Port::isLocal);
+        List<URI> own = peers.stream()
+                .filter(url -> (isHere || !Port.isLocal(url)) && Port.at(url, timeout) == Port.OPEN)
+                .toList();
         return SurveyedMember.newBuilder()
                 .setId(member.getID())
                 .addAllClientUrls(texts(reached.isEmpty() ? advertised : reached))
@@ -99,32 +101,37 @@ final class EtcdMembers implements AutoCloseable {
         ask(members.stream().flatMap(member -> urls(member.getClientUrlsList())), timeout)
                 .forEach(answer -> running.putIfAbsent(answer.id(), answer));
         boolean isSameHost = survey.getHost().equals(thisHost());
-        List<String> silent = Parallel.map(
-                        members.stream().filter(member -> !running.containsKey(member.getId())),
-                        member -> doubt(member, isSameHost, timeout).map(doubt -> describe(member, doubt)))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
+        if (members.isEmpty()) {
+            String text = "etcd has not listed its members, and the cluster has no record of them";
+            return new Found(
+                    List.copyOf(running.values()), List.of(new Doubt(0, listens(given().stream(), timeout), text)));
+        }
+        Stream<SurveyedMember> others = members.stream().filter(member -> !running.containsKey(member.getId()));
+        List<Optional<Doubt>> doubts = Parallel.map(others, member -> doubt(member, isSameHost, timeout));
         return new Found(
                 List.copyOf(running.values()),
-                members.isEmpty()
-                        ? List.of("etcd has not listed its members, and the cluster has no record of them")
-                        : silent);
+                doubts.stream().flatMap(Optional::stream).toList());
     }
 
     /** Returns why a member that does not answer may still run. */
-    private static Optional<String> doubt(SurveyedMember member, boolean isSameHost, Duration timeout) {
-        List<URI> own = urls(member.getOwnUrlsList()).toList();
-        for (URI url : own) {
-            if (!isSameHost && Port.isLocal(url)) {
-                return Optional.of(url + " is local to the machine that began the cut-over");
-            }
-            Port port = Port.at(url, timeout);
-            if (port != Port.CLOSED) {
-                return Optional.of(url + (port == Port.OPEN ? " accepts connections" : " is unreachable"));
-            }
+    private Optional<Doubt> doubt(SurveyedMember member, boolean isSameHost, Duration timeout) {
+        List<Port> ports = urls(member.getOwnUrlsList())
+                .map(url -> isSameHost || !Port.isLocal(url) ? Port.at(url, timeout) : Port.SILENT)
+                .toList();
+        if (!ports.isEmpty() && ports.stream().allMatch(Port.CLOSED::equals)) {
+            return Optional.empty();
         }
-        return own.isEmpty() ? Optional.of("none of its own addresses was ever reached") : Optional.empty();
+        boolean listens = ports.contains(Port.OPEN) || listens(urls(member.getClientUrlsList()), timeout);
+        String text = listens ? "one of its ports accepts connections" : "its peer port is out of reach from here";
+        return Optional.of(new Doubt(member.getId(), listens, describe(member, text)));
+    }
+
+    private boolean listens(Stream<URI> clientUrls, Duration timeout) {
+        return clientUrls.anyMatch(url -> !redirected.contains(url) && Port.at(url, timeout) == Port.OPEN);
+    }
+
+    private List<URI> given() {
+        return source.store().members().stream().map(StoreMember::address).toList();
     }
 
     private String describe(SurveyedMember member, String doubt) {
@@ -135,12 +142,12 @@ final class EtcdMembers implements AutoCloseable {
                         .collect(Collectors.joining());
     }
 
-    /** Also asks at {@code --source}. If that uses TLS, the login never goes to an address without it. */
+    /** Asks at {@code --source} last, which may be a balancer. If it has TLS, the login goes nowhere without TLS. */
     private List<Running> ask(Stream<URI> addresses, Duration timeout) {
-        List<URI> given =
-                source.store().members().stream().map(StoreMember::address).toList();
+        List<URI> given = given();
+        redirected.clear();
         boolean needsTls = given.stream().anyMatch(Endpoints::isSecure);
-        Stream<URI> all = Stream.concat(given.stream(), addresses.filter(url -> !needsTls || Endpoints.isSecure(url)));
+        Stream<URI> all = Stream.concat(addresses.filter(url -> !needsTls || Endpoints.isSecure(url)), given.stream());
         return Parallel.map(all.distinct(), url -> ask(url, timeout)).stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -156,6 +163,7 @@ final class EtcdMembers implements AutoCloseable {
             if (status.getHeader().getClusterId() == source.clusterId()) {
                 return Optional.of(new Running(store, status));
             }
+            redirected.add(address);
             failures.put(address, address + " leads to another cluster");
         } catch (StoreFailure | StoreAccess.UnreadableTls failure) {
             failures.put(address, String.valueOf(failure.getMessage()));

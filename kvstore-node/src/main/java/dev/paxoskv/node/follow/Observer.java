@@ -5,6 +5,7 @@ import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.EtcdSurvey;
 import dev.paxoskv.etcd.Member;
 import dev.paxoskv.etcd.MemberListRequest;
+import dev.paxoskv.etcd.SurveyedMember;
 import dev.paxoskv.node.etcdclient.StoreAccess;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.follow.EtcdMembers.Running;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -38,16 +40,28 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
      *
      * @param clientAddresses empty for those that the cluster remembers
      * @param metrics empty for etcd's client addresses
-     * @param assumesStopped whether silent members count as stopped
-     * @param stoppedFor how long etcd must stay stopped
+     * @param allowsEarlyExpiry whether a cluster that cannot hold leases may be sealed
      */
     public record Settings(
             List<URI> clientAddresses,
             StoreAccess clientAccess,
             List<URI> metrics,
             boolean assumesNoClients,
-            boolean assumesStopped,
-            Duration stoppedFor) {}
+            boolean allowsEarlyExpiry,
+            Stop stop) {}
+
+    /**
+     * When etcd counts as stopped.
+     *
+     * @param isAssumed whether members do that are out of reach
+     * @param members those that do even if something listens at their ports
+     * @param lasting how long etcd must stay stopped
+     */
+    public record Stop(boolean isAssumed, Set<Long> members, Duration lasting) {
+        boolean covers(EtcdMembers.Doubt doubt) {
+            return (isAssumed && !doubt.listens()) || members.contains(doubt.id());
+        }
+    }
 
     private final Source source;
     private final Target target;
@@ -86,10 +100,11 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 .silent()
                 .forEach(member -> found.add("cannot observe etcd's " + member
                         + ". Add it to --source, or add --assume-stopped if it has stopped"));
-        if (survey.getMembersList().stream()
-                .anyMatch(member -> member.getClientUrlsList().containsAll(member.getOwnUrlsList()))) {
-            warn("a peer port of etcd is out of reach. Unless the advertised client port refuses connections after"
-                    + " the stop, you will need --assume-stopped");
+        if (survey.getMembersList().stream().anyMatch(member -> member.getOwnUrlsCount() == 0)) {
+            warn("a peer port of etcd is out of reach, so nothing can prove its stop."
+                    + " If the switch stops etcd, add --assume-stopped");
+        } else if (!settings.stop().isAssumed()) {
+            progress.accept("if the switch removes etcd's pods or machines, it needs --assume-stopped");
         }
         if (found.isEmpty() && !running.isEmpty() && !settings.assumesNoClients()) {
             metrics.clients(running, patience)
@@ -140,37 +155,76 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
     }
 
     private EtcdSurvey takeSurvey() {
-        return members.survey(LONGEST_TRY).toBuilder()
+        return members.survey(source.members(), LONGEST_TRY).toBuilder()
                 .addAllClientAddresses(EtcdMembers.texts(settings.clientAddresses()))
                 .build();
     }
 
     @Override
     public void recordSurvey(Stage stage) {
+        remember(stage);
+        if (target.status().getSurvey().getMembersCount() == 0 && !settings.allowsEarlyExpiry()) {
+            throw FollowException.conflict(
+                    "the cluster cannot reach feature level 16, so copied leases would expire while etcd"
+                            + " can renew them. Start or upgrade all members. Or let the switch stop etcd,"
+                            + " and add --allow-early-expiry");
+        }
+    }
+
+    private void remember(Stage stage) {
         target.remember(CutoverEvidence.newBuilder().setAttempt(stage.attempt()).setSurvey(survey));
-        if (target.status().getSurvey().getMembersCount() == 0) {
-            warn(
-                    "the cluster cannot reach feature level 16, so it cannot hold the copied leases until etcd has stopped. Let the switch stop etcd");
+    }
+
+    /** Adds the members that have joined since the survey, or all if release 0.3 has begun the attempt. */
+    private boolean extendSurvey(Running voter) {
+        List<Long> known =
+                survey.getMembersList().stream().map(SurveyedMember::getId).toList();
+        List<Member> listed = voter.store()
+                .call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
+                .getMembersList();
+        if (listed.stream().allMatch(member -> member.getName().isEmpty() || known.contains(member.getID()))) {
+            return false;
+        }
+        EtcdSurvey fresh = members.survey(listed, LONGEST_TRY);
+        survey = known.isEmpty()
+                ? fresh
+                : survey.toBuilder()
+                        .addAllMembers(fresh.getMembersList().stream()
+                                .filter(member -> !known.contains(member.getId()))
+                                .toList())
+                        .build();
+        remember(target.stage());
+        return true;
+    }
+
+    private static Optional<Running> voter(List<Running> all) {
+        return all.stream()
+                .min(Comparator.comparing(member ->
+                        member.status().getIsLearner() || member.status().getLeader() == 0));
+    }
+
+    @Override
+    public void recheck() {
+        if (!UserCopy.version(voter(running).orElseThrow().store()).equals(UserCopy.version(target.store()))) {
+            throw FollowException.conflict(
+                    "etcd's users or roles have changed behind the fence, so this attempt needs an abort");
         }
     }
 
     @Override
     public Promotion.Presence presence() {
-        if (survey.getMembersCount() == 0
-                && !members.find(survey, patience).running().isEmpty()) {
-            survey = takeSurvey(); // release 0.3 has begun this attempt
-            recordSurvey(target.stage());
-        }
         EtcdMembers.Found found = members.find(survey, patience);
+        if (voter(found.running()).filter(this::extendSurvey).isPresent()) {
+            found = members.find(survey, patience);
+        }
         running = found.running();
         return new Promotion.Presence(
-                running.stream()
-                        .min(Comparator.comparing(member -> member.status().getIsLearner()
-                                || member.status().getLeader() == 0))
-                        .map(member -> source.at(member.store()))
-                        .orElse(null),
+                voter(running).map(member -> source.at(member.store())).orElse(null),
                 running.stream().map(Running::name).toList(),
-                settings.assumesStopped() ? List.of() : found.silent());
+                found.doubts().stream()
+                        .filter(doubt -> !settings.stop().covers(doubt))
+                        .map(EtcdMembers.Doubt::text)
+                        .toList());
     }
 
     @Override
@@ -225,8 +279,8 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
         patience = LONGEST_TRY;
         check.run();
         progress.accept(
-                "etcd is down; checking for " + Times.span(settings.stoppedFor()) + " that nothing restarts it");
-        long end = System.nanoTime() + settings.stoppedFor().toNanos();
+                "etcd is down; checking for " + Times.span(settings.stop().lasting()) + " that nothing restarts it");
+        long end = System.nanoTime() + settings.stop().lasting().toNanos();
         while (System.nanoTime() - end < 0) {
             TimeLimit.sleep(ROUND);
             signal.check();
@@ -236,7 +290,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
 
     /** Saves a snapshot of etcd, and takes away its quorum for good. Fails unless it then has no leader. */
     public void endQuorum(Path snapshot) {
-        var _ = presence();
+
         new Retirement(source, () -> members.find(survey, LONGEST_TRY).running(), progress).run(snapshot);
     }
 

@@ -9,6 +9,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** What an attempt to open a TCP connection shows. */
 enum Port {
@@ -19,13 +20,17 @@ enum Port {
     SILENT;
 
     static Port at(URI address, Duration timeout) {
+        long start = System.nanoTime();
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(
                     new InetSocketAddress(Endpoints.host(address), Endpoints.port(address)), (int) timeout.toMillis());
             return OPEN;
         } catch (ConnectException failed) {
-            // the system's own timeout has the same class
-            return String.valueOf(failed.getMessage()).contains("refused") ? CLOSED : SILENT;
+            // the system's own timeout has the same class and a translated text, but takes at least a second
+            return System.nanoTime() - start < TimeUnit.SECONDS.toNanos(1)
+                            || String.valueOf(failed.getMessage()).contains("refused")
+                    ? CLOSED
+                    : SILENT;
         } catch (IOException _) {
             return SILENT;
         }

@@ -26,7 +26,8 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
                     + " command or run 'paxoskv follow promote'. Or move the clients back, and run 'paxoskv follow abort'";
     private static final String SILENT =
             "silence proves neither that etcd is fenced nor that it has stopped. Check the options of"
-                    + " --source, or add --assume-stopped if you know that these members have stopped";
+                    + " --source. If you know that these members have stopped, add --assume-stopped,"
+                    + " or --stopped-member if another program has their ports";
 
     /**
      * The members of etcd that have not provably stopped.
@@ -47,6 +48,9 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
         /** Describes the clients of the members that {@link #presence} has last found running. */
         List<String> clientsOfEtcd();
 
+        /** Fails if the running etcd has changed in a way that the fence does not stop. */
+        void recheck();
+
         /** Fails unless the cluster answers at the address of the clients, if that is known. */
         void requireClientAddress();
 
@@ -61,7 +65,7 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
     public Stage promote(Stage stage) {
         Stage live = stage.isLive() ? stage : goLive(stage);
         try {
-            return complete(live);
+            return live.holdsLeases() ? complete(live) : live;
         } catch (FollowException | StoreFailure failure) {
             progress.accept("not complete: " + failure.getMessage());
             return live;
@@ -108,8 +112,10 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
         refuse(SILENT, presence.silent());
         evidence.requireClientAddress();
         if (etcd == null) {
+            progress.accept("etcd has stopped, so it cannot tell whether its fence has held since the last check");
             return true;
         }
+        evidence.recheck();
         refuse(
                 "clients are left on etcd. Those that discover its members bypass a balancer, and leave only when etcd stops",
                 evidence.clientsOfEtcd());
@@ -147,18 +153,31 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
 
     /** Lets the copied leases expire, and fails unless etcd has stopped. Returns the stage afterwards. */
     public Stage complete(Stage live) {
-        return complete(live, () -> evidence.continuously(() -> requireStopped(live)));
+        requireLive(live);
+        evidence.continuously(() -> requireStopped(live));
+        return release(live);
     }
 
-    /** The same with another proof, which fails if etcd may still renew a lease. */
-    public Stage complete(Stage live, Runnable proof) {
-        if (!live.isLive()) {
+    /** The same after an action that takes the running etcd out of service, or fails. */
+    public Stage complete(Stage live, Runnable retirement) {
+        requireLive(live);
+        if (!live.disarmed()) {
+            requireNotOpen(evidence.presence(), live);
+        }
+        retirement.run();
+        return release(live);
+    }
+
+    private static void requireLive(Stage stage) {
+        if (!stage.isLive()) {
             throw conflict("the cluster is not live. Run 'paxoskv follow cutover' first");
         }
+    }
+
+    private Stage release(Stage live) {
         if (!live.holdsLeases()) {
             return live;
         }
-        proof.run();
         Stage now = cluster.remember(about(live).setStopped(true));
         if (now.holdsLeases()) {
             throw Cutover.overtaken();
@@ -169,20 +188,24 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
 
     private void requireStopped(Stage live) {
         Presence presence = evidence.presence();
+        requireNotOpen(presence, live);
+        refuse("etcd still runs, and can renew leases", presence.running());
+        refuse(SILENT, presence.silent());
+    }
+
+    private void requireNotOpen(Presence presence, Stage live) {
         Cutover.OldStore etcd = presence.etcd();
         if (etcd != null && isSeenOpen(etcd, live)) {
             cluster.remember(about(live).setDisarmed(true));
             throw conflict(disarmed(live));
         }
-        refuse("etcd still runs, and can renew leases", presence.running());
-        refuse(SILENT, presence.silent());
     }
 
     private static boolean isSeenOpen(Cutover.OldStore etcd, Stage live) {
         try {
             return !etcd.isFenced(live);
         } catch (FollowException | StoreFailure _) {
-            return false; // the caller refuses a running etcd anyway
+            return false; // the proof of the stop does not rest on this
         }
     }
 

@@ -128,7 +128,7 @@ record Retirement(Source source, Supplier<List<Running>> running, Consumer<Strin
             throw new FollowException(
                     Kind.FAILED,
                     "cannot save a snapshot in the new file " + snapshot + ": " + Causes.of(failed)
-                            + ". etcd was not changed");
+                            + ". This run has changed nothing in etcd; repeat it with another file");
         }
     }
 }

@@ -22,6 +22,7 @@ import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
 import dev.paxoskv.node.follow.FollowException.Kind;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -71,27 +72,32 @@ public final class Source implements Cutover.OldStore {
         });
     }
 
-    /** A new leader gives each lease its whole TTL. This does nothing for a single voter, or without the leader's address. */
+    /** A new leader gives each lease its whole TTL. */
     @Override
     public void renewLeases() {
-        List<Member> all = members();
+        List<StoreMember> leaders = new ArrayList<>();
+        List<Long> others = new ArrayList<>();
+        String problem = "--source must have the leader and another running voter";
         for (StoreMember member : store.members()) {
-            StatusResponse status =
-                    member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), BRIEFLY);
-            identify(member, status.getHeader());
-            if (status.getLeader() == status.getHeader().getMemberId()) {
-                all.stream()
-                        .filter(other -> !other.getIsLearner() && other.getID() != status.getLeader())
-                        .findFirst()
-                        .ifPresent(next -> member.call(
-                                MaintenanceGrpc.getMoveLeaderMethod(),
-                                MoveLeaderRequest.newBuilder()
-                                        .setTargetID(next.getID())
-                                        .build(),
-                                BRIEFLY));
-                return;
+            try {
+                StatusResponse status =
+                        member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), BRIEFLY);
+                identify(member, status.getHeader());
+                if (status.getLeader() == status.getHeader().getMemberId()) {
+                    leaders.add(member);
+                } else if (!status.getIsLearner()) {
+                    others.add(status.getHeader().getMemberId());
+                }
+            } catch (StoreFailure failure) {
+                problem = failure.getMessage();
             }
         }
+        if (leaders.isEmpty() || others.isEmpty()) {
+            throw FollowException.conflict(problem);
+        }
+        var request =
+                MoveLeaderRequest.newBuilder().setTargetID(others.getFirst()).build();
+        leaders.getFirst().call(MaintenanceGrpc.getMoveLeaderMethod(), request, BRIEFLY);
     }
 
     /** Fails if an answer is from another cluster. */

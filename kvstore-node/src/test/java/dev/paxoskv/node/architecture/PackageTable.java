@@ -71,6 +71,7 @@ final class PackageTable {
                     "follow",
                     Set.of(
                             "codec",
+                            "feature",
                             "storage",
                             "tls",
                             "snapshot",

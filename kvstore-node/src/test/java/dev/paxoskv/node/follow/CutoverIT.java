@@ -39,6 +39,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -214,13 +215,19 @@ class CutoverIT {
             assertThat(stores.expect(4, "promote", "--timeout=3s")).contains("does not answer at --client-address");
             String moved = "--client-address=" + stores.clientUrl();
             stores.etcdProcess().pause();
-            assertThat(stores.expect(4, "promote", "--timeout=3s", moved)).contains("silence proves neither");
+            assertThat(stores.expect(4, "promote", "--timeout=3s", "--assume-stopped", moved))
+                    .contains("silence proves neither");
             stores.etcdProcess().resume();
-            stores.expect(0, "promote", moved);
+            stores.etcd.call(
+                    AuthGrpc.getRoleAddMethod(),
+                    AuthRoleAddRequest.newBuilder().setName("late").build());
+            assertThat(stores.expect(4, "promote", "--timeout=3s", moved)).contains("changed behind the fence");
+            stores.expect(0, "abort");
+            stores.expect(0, "cutover", "--max-pause=1m", "--switch=true", moved);
 
             Path snapshot = directory.resolve("last.db");
             assertThat(stores.expect(1, "complete", "--end-quorum=" + directory.resolve("etcd.db")))
-                    .contains("etcd was not changed");
+                    .contains("changed nothing in etcd");
             assertThat(stores.expect(0, "complete", "--end-quorum=" + snapshot)).contains("added a voter", "completed");
             assertThat(snapshot).isNotEmptyFile();
         }
@@ -397,7 +404,13 @@ class CutoverIT {
                 }
             };
             SwitchScript script = new SwitchScript("true", TestCluster.PATIENCE);
-            var settings = new Observer.Settings(List.of(), etcd.access(), List.of(), false, false, Duration.ZERO);
+            var settings = new Observer.Settings(
+                    List.of(),
+                    etcd.access(),
+                    List.of(),
+                    false,
+                    false,
+                    new Observer.Stop(false, Set.of(), Duration.ZERO));
             try (Observer observer = new Observer(source, target, settings, signal, progress);
                     CutoverSteps steps = new CutoverSteps(
                             new Obstacles(source, target, client),

@@ -13,11 +13,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What counts as the proof that a member has stopped. */
 class EtcdMembersTest {
-    private static List<String> doubts(String host, String... ownUrls) {
+    private static List<EtcdMembers.Doubt> doubts(String host, String... ownUrls) {
         var survey = EtcdSurvey.newBuilder()
                 .setHost(host)
                 .addMembers(SurveyedMember.newBuilder().setId(1).addAllOwnUrls(List.of(ownUrls)));
@@ -25,9 +26,9 @@ class EtcdMembersTest {
         try (Store none = new Store(List.of(), access);
                 EtcdMembers members = new EtcdMembers(new Source(none, 1, 2))) {
             assertThat(members.find(EtcdSurvey.getDefaultInstance(), access.timeout())
-                            .silent())
+                            .doubts())
                     .hasSize(1);
-            return members.find(survey.build(), access.timeout()).silent();
+            return members.find(survey.build(), access.timeout()).doubts();
         }
     }
 
@@ -40,9 +41,18 @@ class EtcdMembersTest {
             String closed = "http://127.0.0.1:" + NodePorts.free(1).getFirst().peer();
 
             assertThat(doubts(here, closed)).isEmpty();
-            assertThat(doubts(here, closed, open)).singleElement().asString().contains("accepts connections");
-            assertThat(doubts("not " + here, closed)).singleElement().asString().contains("is local to");
-            assertThat(doubts(here)).hasSize(1);
+            var proven = new Observer.Stop(false, Set.of(), Duration.ZERO);
+            var assumed = new Observer.Stop(true, Set.of(), Duration.ZERO);
+            var named = new Observer.Stop(false, Set.of(1L), Duration.ZERO);
+            assertThat(doubts(here, closed, open))
+                    .hasSize(1)
+                    .noneMatch(assumed::covers)
+                    .allMatch(named::covers);
+            assertThat(doubts("not " + here, closed))
+                    .hasSize(1)
+                    .noneMatch(proven::covers)
+                    .allMatch(assumed::covers);
+            assertThat(doubts(here)).hasSize(1).noneMatch(proven::covers);
         }
     }
 }

@@ -66,6 +66,11 @@ final class EvidenceOptions {
             description = "Do not look for clients that are left on etcd. They would read old data until it stops.")
     private boolean assumesNoClients;
 
+    @Option(
+            names = "--allow-early-expiry",
+            description = "Cut over below feature level 16, where leases expire even if etcd still runs.")
+    private boolean allowsEarlyExpiry;
+
     @Mixin
     private StopOptions stop = new StopOptions();
 
@@ -90,8 +95,8 @@ final class EvidenceOptions {
                                 .toList(),
                         false),
                 assumesNoClients,
-                stop.assumesStopped,
-                stop.stoppedFor());
+                allowsEarlyExpiry,
+                stop.stop());
     }
 
     private static List<URI> parse(String option, List<String> given, boolean secure) {

@@ -55,8 +55,12 @@ final class FollowCompleteCommand extends TargetCommand {
         Consumer<String> progress = progress();
         Stage stage = target.stage();
         Path file = snapshot;
-        if (file != null && stage.isLive() && !stage.holdsLeases()) {
-            progress.accept("no lease is held, so --end-quorum saves and changes nothing");
+        // without a survey, the cluster has never held leases, and so has never seen a proof
+        if (file == null
+                && stage.isLive()
+                && !stage.holdsLeases()
+                && target.status().getSurvey().getMembersCount() > 0) {
+            return printComplete(stage);
         }
         try (Store etcd = connect(sourceOptions);
                 Observer observer = new Observer(
@@ -65,14 +69,17 @@ final class FollowCompleteCommand extends TargetCommand {
             Stage now = file == null
                     ? promotion.complete(stage)
                     : promotion.complete(stage, () -> observer.endQuorum(file));
-            Obstacles.afterwards(now).forEach(warning -> console.err().println("warning: " + warning));
-            console.out().println("the cut-over is complete. Never start etcd again");
-            return ExitCode.OK;
+            return printComplete(now);
         }
     }
 
     private Observer.Settings settings(Store etcd) {
-        return new Observer.Settings(
-                List.of(), etcd.access(), List.of(), false, stop.assumesStopped, stop.stoppedFor());
+        return new Observer.Settings(List.of(), etcd.access(), List.of(), false, false, stop.stop());
+    }
+
+    private int printComplete(Stage stage) {
+        Obstacles.afterwards(stage).forEach(warning -> console.err().println("warning: " + warning));
+        console.out().println("the cut-over is complete. Never start etcd again");
+        return ExitCode.OK;
     }
 }

@@ -1,7 +1,12 @@
 package dev.paxoskv.node.cli.follow;
 
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.follow.Observer;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The options that decide when etcd counts as stopped. */
@@ -9,8 +14,15 @@ final class StopOptions {
     @Option(
             names = "--assume-stopped",
             description =
-                    "Count members of etcd as stopped if they do not answer. If one still serves clients, two of them can own a lock.")
-    boolean assumesStopped;
+                    "Count members of etcd as stopped if they are out of reach. If one still serves clients, two of them can own a lock.")
+    private boolean assumesStopped;
+
+    @Option(
+            names = "--stopped-member",
+            paramLabel = "ID",
+            split = ",",
+            description = "Count this member as stopped although another program listens at its ports.")
+    private List<String> members = List.of();
 
     @Option(
             names = "--stopped-for",
@@ -19,8 +31,15 @@ final class StopOptions {
             description = "Let copied leases expire only after etcd has stayed stopped for this time (default: 15s).")
     private Duration stoppedFor = Duration.ofSeconds(15);
 
-    Duration stoppedFor() {
+    Observer.Stop stop() {
         TargetCommand.requireSensible("--stopped-for", stoppedFor);
-        return stoppedFor;
+        try {
+            return new Observer.Stop(
+                    assumesStopped,
+                    members.stream().map(id -> Long.parseUnsignedLong(id, 16)).collect(Collectors.toSet()),
+                    stoppedFor);
+        } catch (NumberFormatException _) {
+            throw new CommandFailure(ExitCode.USAGE, "--stopped-member needs the hexadecimal id of a member of etcd");
+        }
     }
 }
