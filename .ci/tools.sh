@@ -75,7 +75,7 @@ skip() {
 # The tests of the full tier are skipped if their tool is missing.
 install_tools_of_full_tier() {
   install_go
-  PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/kubernetes/bin
+  PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/kubernetes/bin:$PWD/target/vault/bin
   command -v weed >/dev/null ||
     micromamba create --yes --quiet --prefix "$PWD/target/seaweedfs" --channel conda-forge seaweedfs ||
     skip "tests with an S3 server" "weed (SeaweedFS)"
@@ -87,6 +87,9 @@ install_tools_of_full_tier() {
   install_package nginx nginx || skip "tests behind nginx" nginx
   install_package haproxy haproxy || skip "tests behind HAProxy" haproxy
   install_patroni || skip "tests with Patroni" "Patroni or PostgreSQL"
+  command -v vault >/dev/null ||
+    micromamba create --yes --quiet --prefix "$PWD/target/vault" --channel conda-forge vault=2.0.1 ||
+    skip "tests with Vault" vault
   { install_package gcc build-essential && install_package spin spin; } || skip "checks of the models" Spin
   install_package bsdtar libarchive-tools || skip "tests with the tar of macOS" bsdtar
   install_package zsh zsh || skip "tests of the completion in zsh" zsh

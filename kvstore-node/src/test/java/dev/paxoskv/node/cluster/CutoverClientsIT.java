@@ -3,10 +3,12 @@ package dev.paxoskv.node.cluster;
 import static dev.paxoskv.node.cluster.Move.await;
 import static dev.paxoskv.node.cluster.Move.etcdctl;
 import static dev.paxoskv.node.cluster.Move.url;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.internal.wire.Wire;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,10 +36,11 @@ class CutoverClientsIT {
     private static final int COMPACTION_SECONDS = 20 + MEGABYTES / 12;
 
     private static final String MAPS = "/api/v1/namespaces/shop/configmaps";
+    /** Patroni's default. */
     private static final int TTL = 30;
-    /** PostgreSQL does not run as root. It also detaches from Patroni, but ends with the namespace. */
-    private static final String UNPRIVILEGED =
-            "unshare --map-user=65534 --map-group=65534 --ipc --pid --fork --kill-child --mount-proc ";
+
+    private static final String REDIRECT = "bash -e redirect";
+    private static final String UNTIL_KILLED = "while kill -0 $PPID; do sleep 0.1; done";
 
     private record Writes(List<String> acknowledged, int failed, Duration longestGap) {}
 
@@ -99,11 +103,9 @@ class CutoverClientsIT {
     }
 
     @Test
-    void aLockAndPatronisPrimarySurvive() throws IOException {
-        assumeTrue(
-                Commands.succeeds("bash", "-c", "hash patroni initdb pg_controldata && " + UNPRIVILEGED + "true"),
-                "skipped: Patroni or PostgreSQL is not installed, or this machine allows no user namespaces");
-        try (Move move = new Move(directory)) {
+    void clientsWithDefaultSettingsKeepTheirLocks() throws IOException {
+        try (Move move = new Move(directory);
+                DiscoveringClients clients = new DiscoveringClients(move, directory)) {
             NodeProcess etcd = move.startEtcd("etcd");
             move.startProxy();
             // One lease arrives by the snapshot, and the others by the follower.
@@ -112,31 +114,66 @@ class CutoverClientsIT {
             NodeProcess node = restore(move);
             NodeProcess follower = follow(move);
             NodeProcess waiter = move.start(etcdctl(move.proxy, "lock job --ttl " + TTL));
-            NodePorts database = NodePorts.free(1).getFirst();
-            String primary = "http://" + database.host() + ":" + database.http() + "/primary";
-            NodeProcess patroni = move.serving(startPatroni(move, database), primary);
+            clients.start();
+            prepareRedirect(move, etcd);
             await(
                     waiter,
                     "the second client waits",
                     () -> move.get(move.etcd, "--prefix job/").path("kvs").size() == 2);
             awaitDryRun(move, follower);
             JsonNode queue = move.get(move.etcd, "--prefix job/").path("kvs");
-            JsonNode leader = move.get(move.etcd, "/service/db/leader").path("kvs");
+            List<JsonNode> locks = clients.locks(move.etcd);
 
-            move.run(cutover(move));
-            etcd.kill();
+            System.out.println(move.run(cutover(move, REDIRECT) + " --stopped-for 1s"));
+            assertThat(status(move).path("complete").asBoolean()).isTrue();
             outlast(move, move.node, node, TTL + 2);
 
-            assertThat(move.get(move.node, "/service/db/leader").path("kvs"))
-                    .hasSize(1)
-                    .isEqualTo(leader);
-            assertThat(patroni.output()).doesNotContainIgnoringCase("demot");
-            move.run("curl --fail " + primary);
+            assertThat(clients.locks(move.node)).isEqualTo(locks);
+            assertThat(clients.outputOfPrimary()).doesNotContainIgnoringCase("demot");
+            clients.handOverAndVerify();
             assertThat(move.get(move.node, "--prefix job/").path("kvs")).isEqualTo(queue);
             assertThat(holder.isAlive()).as(holder::output).isTrue();
             assertThat(waiter.output()).doesNotContain("job/");
             holder.terminate();
             await(waiter, "the lock passes on", () -> waiter.output().contains("job/"));
+        }
+    }
+
+    /** The pauses may cost a client its lock, so this test does not say who the owners are. */
+    @Test
+    void noRoleHasTwoOwnersIfTheCommandIsKilledAtEachStep() throws IOException {
+        try (Move move = new Move(directory);
+                DiscoveringClients clients = new DiscoveringClients(move, directory)) {
+            NodeProcess etcd = move.startEtcd("etcd");
+            move.startProxy();
+            NodeProcess node = restore(move);
+            follow(move);
+            clients.start();
+            prepareRedirect(move, etcd);
+
+            for (String step : List.of("sealed", "fenced", "copied")) {
+                killAfter(step, move.start(cutover(move, UNTIL_KILLED)));
+                move.run("paxoskv follow abort --source " + url(move.etcd));
+            }
+
+            Program onlyBalancer = move.attempt(cutover(move) + " --timeout 6s");
+            System.out.println(onlyBalancer.output());
+            assertThat(onlyBalancer.exitCode()).as(onlyBalancer.output()).isEqualTo(4);
+            assertThat(status(move).path("state").asText()).isEqualTo("sealed");
+
+            killAfter("redirected", move.start(cutover(move, REDIRECT + "; echo 0s redirected; " + UNTIL_KILLED)));
+            for (String step : List.of("switched", "verified", "live")) {
+                killAfter(step, move.start(cutover(move, REDIRECT) + " --stopped-for 5m"));
+                if (status(move).path("state").asText().equals("live")) {
+                    break; // a signal can arrive a step late
+                }
+            }
+            assertThat(status(move).path("complete").asText()).isEqualTo("false");
+            move.run(cutover(move, REDIRECT) + " --stopped-for 1s");
+            assertThat(status(move).path("complete").asBoolean()).isTrue();
+
+            outlast(move, move.node, node, TTL + 2);
+            clients.handOverAndVerify();
         }
     }
 
@@ -176,7 +213,30 @@ class CutoverClientsIT {
     }
 
     private static String cutover(Move move) {
-        return "paxoskv follow cutover --max-pause 20s --switch ./switch --source " + url(move.etcd);
+        return cutover(move, "./switch");
+    }
+
+    private static String cutover(Move move, String script) {
+        return "paxoskv follow cutover --max-pause 20s --switch '%s' --source %s --client-address %s"
+                .formatted(script, url(move.etcd), url(move.proxy));
+    }
+
+    private static JsonNode status(Move move) {
+        return Wire.tree(move.attempt("paxoskv follow status -o json").output().getBytes(UTF_8));
+    }
+
+    /** Sends SIGKILL as soon as the command reports this step. */
+    private static void killAfter(String step, NodeProcess command) {
+        Pattern line = Pattern.compile("\\ds " + step);
+        long end = System.nanoTime() + TestCluster.PATIENCE.toNanos();
+        while (!line.matcher(command.output()).find()) {
+            assertThat(command.isAlive() && System.nanoTime() < end)
+                    .as(() -> step + ":\n" + command.output())
+                    .isTrue();
+            Await.nextCheck();
+        }
+        command.kill();
+        System.out.println("killed after " + step + ":\n" + command.output());
     }
 
     private static void awaitDryRun(Move move, NodeProcess follower) {
@@ -258,27 +318,26 @@ class CutoverClientsIT {
         return task;
     }
 
-    private NodeProcess startPatroni(Move move, NodePorts ports) throws IOException {
-        Files.writeString(directory.resolve("patroni.yaml"), """
-                scope: db
-                name: first
-                restapi: {listen: '%1$s:%2$d', connect_address: '%1$s:%2$d'}
-                etcd3: {hosts: '%1$s:%4$d', use_proxies: true}
-                watchdog: {mode: 'off'}
-                bootstrap:
-                  dcs: {ttl: %5$d, loop_wait: 1, retry_timeout: 10}
-                  initdb: [no-sync, locale: C]
-                postgresql:
-                  listen: '%1$s:%3$d'
-                  connect_address: '%1$s:%3$d'
-                  data_dir: '%6$s/postgresql'
-                  pgpass: '%6$s/pgpass'
-                  parameters: {unix_socket_directories: '', shared_buffers: 16MB, dynamic_shared_memory_type: mmap}
-                  authentication:
-                    superuser: {username: postgres, password: secret}
-                    replication: {username: replicator, password: secret}
-                """.formatted(
-                        ports.host(), ports.http(), ports.grpc(), move.proxy.grpc(), TTL, directory));
-        return move.start(UNPRIVILEGED + "patroni patroni.yaml");
+    /** Writes the switch for clients that discover members: it also kills etcd, whose client port a proxy then takes. */
+    private void prepareRedirect(Move move, NodeProcess etcd) throws IOException {
+        Files.writeString(
+                directory.resolve("redirect.cfg"), """
+                global
+                  maxconn 400
+                listen member
+                  bind %1$s:%2$d
+                  mode tcp
+                  timeout connect 5s
+                  timeout client 1h
+                  timeout server 1h
+                  server node %1$s:%3$d
+                """.formatted(NodePorts.HOST, move.etcd.grpc(), move.node.grpc()));
+        move.start("sh -c 'while kill -0 " + etcd.pid() + "; do sleep 0.1; done; exec haproxy -db -f redirect.cfg'");
+        Files.writeString(directory.resolve("redirect"), """
+                ./switch
+                [ -e killed ] || kill -KILL %d
+                touch killed
+                until curl --silent --fail --output /dev/null %s/health; do sleep 0.05; done
+                """.formatted(etcd.pid(), url(move.etcd)));
     }
 }
