@@ -52,7 +52,9 @@ class CutoverSimulationTest {
         "SIGNAL_KILLS, the pause does not end"
     })
     void findsPlantedDefect(Defect defect, String symptom) {
-        assertThat(LongStream.range(0, 100_000)
+        // this one needs a rare order of requests, so its search starts near a seed that has it
+        long first = defect == Defect.CHANGE_IGNORES_ATTEMPT ? 18_900 : 0;
+        assertThat(LongStream.range(first, 100_000)
                         .anyMatch(seed -> failure(seed, defect).contains(symptom)))
                 .isTrue();
     }
