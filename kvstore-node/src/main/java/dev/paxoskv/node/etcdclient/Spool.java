@@ -69,7 +69,7 @@ final class Spool implements AutoCloseable {
     private boolean write(byte[] bytes) {
         try {
             if (file == null) {
-                file = create();
+                file = create(directory, fileLimit);
             }
             for (int done = 0; done < bytes.length; ) {
                 long at = (written + done) % fileLimit;
@@ -84,9 +84,10 @@ final class Spool implements AutoCloseable {
         }
     }
 
-    private FileChannel create() throws IOException {
+    /** Leaves as much space as it may take, because etcd may need the same disk. */
+    static FileChannel create(Path directory, long fileLimit) throws IOException {
         if (Files.createDirectories(directory).toFile().getUsableSpace() / 2 < fileLimit) {
-            throw new IOException("the file could fill a disk that etcd needs");
+            throw new IOException(directory + " needs " + 2 * fileLimit + " free bytes");
         }
         return FileChannel.open(
                 Files.createTempFile(directory, "paxoskv-", ".tmp"),

@@ -90,6 +90,11 @@ public final class WatchConnection implements AutoCloseable {
                 .channel();
     }
 
+    /** Fails if the bytes of a watch cannot wait in this directory. */
+    public static void checkWorkDirectory(Path directory) throws IOException {
+        Spool.create(directory, SPOOLED_BYTES).close();
+    }
+
     private static Http2Headers headers(StoreMember member) {
         Http2Headers headers = new DefaultHttp2Headers()
                 .method("POST")

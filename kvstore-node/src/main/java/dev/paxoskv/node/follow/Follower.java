@@ -61,6 +61,7 @@ public final class Follower {
 
     /** Returns when the cluster is live. Fails if trying again cannot help. */
     public void run(RevisionCopy revisions) {
+        warnWithoutRoot();
         repeat("copy revisions", ROUND, SECOND.multipliedBy(2), () -> copyOrRest(revisions));
         repeat("read the phase", ROUND, SECOND, this::cancelUnlessFollowing);
         repeat("copy leases", SECOND, REPORTS, () -> whileFollowing(this::copyLeases));
@@ -75,6 +76,18 @@ public final class Follower {
             throw fatal;
         } finally {
             tasks.stop();
+        }
+    }
+
+    private void warnWithoutRoot() {
+        try {
+            whileFollowing(_ -> source.requireRoot());
+        } catch (StoreFailure failure) {
+            if (failure.isPermanent()) {
+                tasks.info(
+                        "warning: a backlog may delay etcd's writes, and a change of its users will end this command: "
+                                + failure.getMessage());
+            }
         }
     }
 

@@ -5,9 +5,12 @@ import dev.paxoskv.etcd.CopiedChange;
 import dev.paxoskv.etcd.CopiedRevision;
 import dev.paxoskv.etcd.FollowStatus;
 import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.etcdclient.WatchConnection;
 import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +52,11 @@ public final class RevisionCopy implements AutoCloseable {
     public RevisionCopy(Source source, Target target, Duration silence, Path workDirectory, Consumer<String> log) {
         this.source = source;
         this.target = target;
+        try {
+            WatchConnection.checkWorkDirectory(workDirectory);
+        } catch (IOException e) {
+            log.accept("warning: cannot use --work-dir, so a backlog may delay etcd's writes: " + Causes.of(e));
+        }
         SourceSnapshots snapshots = new SourceSnapshots(source, workDirectory);
         history = new SourceHistory(source, snapshots, silence, workDirectory, log);
         users = new UserCopy(source, target, snapshots, log);

@@ -7,6 +7,8 @@ import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,6 +24,8 @@ final class SourceHistory implements AutoCloseable {
     /** The longest backlog that comes from a watch, in revisions. */
     static final int LONGEST_WATCHED = 5000;
 
+    private static final int DOWNLOAD_ATTEMPTS = 3;
+
     private final Source source;
     private final SourceSnapshots snapshots;
     private final Duration silence;
@@ -31,6 +35,7 @@ final class SourceHistory implements AutoCloseable {
     private @Nullable SnapshotFeed backlog;
     private @Nullable RevisionFeed watch;
     private boolean hasHungUp;
+    private final List<StoreFailure> brokenDownloads = new ArrayList<>();
 
     SourceHistory(
             Source source, SourceSnapshots snapshots, Duration silence, Path workDirectory, Consumer<String> log) {
@@ -47,19 +52,34 @@ final class SourceHistory implements AutoCloseable {
 
     /** Begins at a revision, for an etcd that is at the current one. That one may come twice. */
     void open(long first, long current) {
-        if (current - first > LONGEST_WATCHED) {
-            watchFrom(current);
-            log.accept("reading a backlog of " + (current - first) + " revisions from a snapshot of etcd");
-            try {
-                backlog = new SnapshotFeed(snapshots.download(), first, current);
-                return;
-            } catch (IOException | SnapshotException | StoreFailure e) {
-                disconnect();
-                log.accept("warning: " + SourceSnapshots.failure(e).getMessage()
-                        + ". Watching the backlog instead, which delays etcd's writes");
-            }
+        if (current - first <= LONGEST_WATCHED || !openSnapshot(first, current)) {
+            watchFrom(first);
         }
-        watchFrom(first);
+        brokenDownloads.clear();
+    }
+
+    /** Returns false if no snapshot is to be had, and fails if a later attempt may get one. */
+    private boolean openSnapshot(long first, long current) {
+        if (!brokenDownloads.isEmpty() && snapshots.isResting()) {
+            throw brokenDownloads.getLast();
+        }
+        watchFrom(current);
+        log.accept("reading a backlog of " + (current - first) + " revisions from a snapshot of etcd");
+        try {
+            backlog = new SnapshotFeed(snapshots.download(), first, current);
+            return true;
+        } catch (IOException | SnapshotException | StoreFailure e) {
+            disconnect();
+            if (e instanceof StoreFailure broken
+                    && !broken.isPermanent()
+                    && brokenDownloads.size() + 1 < DOWNLOAD_ATTEMPTS) {
+                brokenDownloads.add(broken);
+                throw broken;
+            }
+            log.accept("warning: " + SourceSnapshots.failure(e).getMessage()
+                    + ". Watching the backlog instead, which delays etcd's writes");
+            return false;
+        }
     }
 
     /** Begins at a revision, whatever that costs etcd. */

@@ -16,6 +16,7 @@ import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
+import io.grpc.Context;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -73,6 +74,18 @@ class FollowTrialIT {
             history.open(3, last);
             assertThat(log.getLast()).contains("--work-dir", "Watching the backlog instead");
             assertThat(history.next()).extracting(Revision::number).isEqualTo(3L);
+        }
+        try (Context.CancellableContext requests = Context.ROOT.withCancellation();
+                SourceHistory history = new SourceHistory(
+                        source, new SourceSnapshots(source, directory), TestCluster.PATIENCE, directory, line -> {
+                            log.add(line);
+                            requests.cancel(null);
+                        })) {
+            assertThatThrownBy(() -> requests.run(() -> history.open(3, last))).isInstanceOf(StoreFailure.class);
+            assertThat(log.getLast())
+                    .as("one broken download is no reason to watch")
+                    .contains("reading a backlog");
+            assertThat(history.isOpen()).isFalse();
         }
 
         finish(round);
