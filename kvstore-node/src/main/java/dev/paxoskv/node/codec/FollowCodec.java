@@ -25,8 +25,6 @@ import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Written;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Survey;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.PUT;
 import java.util.List;
 
 /** Converts the messages of {@code follow.proto}, for the client port and the log. It fails like {@link OperationCodec}. */

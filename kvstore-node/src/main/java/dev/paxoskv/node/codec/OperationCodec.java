@@ -13,7 +13,6 @@ import dev.paxoskv.node.paxos.model.Payload;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
-import jakarta.ws.rs.PUT;
 
 /**
  * Converts the state machine's operations to and from the payload of log commands: versioned protobuf,
