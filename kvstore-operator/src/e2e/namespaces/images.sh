@@ -21,14 +21,20 @@ add_libraries() {
 
 # make_image NAME PROGRAM NODE...: the image has the program as its entry point, and what is in $run/image/root.
 make_image() {
-  local work=$run/image program=/usr/bin/${2##*/}
-  install -D "$2" "$work/root$program"
+  local program=/usr/bin/${2##*/}
+  install -D "$2" "$run/image/root$program"
   add_libraries "$2" /bin/sh # ldd omits the loader of a program without libraries
+  pack_image "$1" "$program" "${@:3}"
+}
+
+# pack_image NAME ENTRY_POINT NODE...: the image has only what is in $run/image/root.
+pack_image() {
+  local work=$run/image program=$2
   mkdir -m 1777 "$work/root/tmp" 2>/dev/null || chmod 1777 "$work/root/tmp"
   tar -C "$work/root" --owner=0 --group=0 -cf "$work/layer.tar" .
   cat >"$work/config.json" <<END
 {"architecture": "$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')", "os": "linux",
- "config": {"Env": ["PATH=/usr/bin"], "Entrypoint": ["$program"]},
+ "config": {"Env": ["PATH=${program%/*}"], "Entrypoint": ["$program"]},
  "rootfs": {"type": "layers", "diff_ids": ["sha256:$(sha256sum <"$work/layer.tar" | cut -d' ' -f1)"]}}
 END
   echo "[{\"Config\": \"config.json\", \"RepoTags\": [\"$1\"], \"Layers\": [\"layer.tar\"]}]" >"$work/manifest.json"
@@ -37,16 +43,20 @@ END
   rm -rf "$work"
 }
 
-# Python and SeaweedFS get the names under which the scenarios would pull them.
-make_images() {
-  local library
+make_pause() {
   gcc -Os -static -x c -o "$run/pause" - <<'END'
 #include <signal.h>
 #include <unistd.h>
 static void end(int signal) { _exit(0); }
 int main(void) { signal(SIGINT, end); signal(SIGTERM, end); signal(SIGCHLD, SIG_IGN); for (;;) pause(); }
 END
-  make_image localhost/pause:1 "$run/pause" "${nodes[@]}"
+  make_image localhost/pause:1 "$run/pause" "$@"
+}
+
+# Python and SeaweedFS get the names under which the scenarios would pull them.
+make_images() {
+  local library
+  make_pause "${nodes[@]}"
   make_image localhost/coredns:1 "$(command -v coredns)" control
   make_image docker.io/chrislusf/seaweedfs:latest "$(command -v weed)" control
   library=$(/usr/bin/python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')
