@@ -37,7 +37,7 @@ abstract class TargetCommand extends ClientCommand {
     final int printLive(Stage live) {
         console.out()
                 .println("the cluster is live, and continues after revision " + live.finalRevision()
-                        + " of etcd. Stop etcd, and never disarm its alarm");
+                        + " of etcd. Keep etcd out of service, and never disarm its alarm");
         Obstacles.afterwards(live).forEach(warning -> console.err().println("warning: " + warning));
         return ExitCode.OK;
     }
