@@ -98,10 +98,13 @@ public final class CallMemory {
         });
     }
 
-    /** Corrects a reservation to the size of an answer that cannot wait any more, because its write was executed. */
+    /**
+     * Corrects a reservation to the size of an answer that cannot wait any more, because its write was executed. That can overdraw
+     * the memory. No further write gets room then, and the limit for the stored replies of a node bounds those in the log.
+     */
     public void correctAnswer(long bytes) {
         if (hasReserved) {
-            answer.correct(bytes);
+            answer.occupy(bytes);
         }
     }
 

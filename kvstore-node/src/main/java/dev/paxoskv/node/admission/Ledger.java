@@ -98,7 +98,8 @@ public final class Ledger {
 
         /**
          * Replaces the reservation, and returns whether the bytes are free now. Work that has a reservation keeps its place
-         * if it needs about as much, or if the spare pool has the rest. Otherwise it waits without one.
+         * if it needs about as much, or if the spare pool has the rest. Otherwise it waits without one, as all work does
+         * while the main pool is overdrawn.
          *
          * @param whenGranted runs after a wait, on the thread that has freed the memory
          */
@@ -108,11 +109,11 @@ public final class Ledger {
                 dequeue();
                 if (owner.hasEnded()) {
                     return false;
-                } else if (bytes <= reserved + reserved / 8 && !pool.isOverdrawn()) {
+                } else if (bytes <= reserved + reserved / 8 && !pool.isOverdrawn() && !main.isOverdrawn()) {
                     grant(pool, bytes);
                 } else if (fits(main, bytes)) {
                     grant(main, bytes);
-                } else if (reserved > 0 && fits(spare, bytes)) {
+                } else if (reserved > 0 && !main.isOverdrawn() && fits(spare, bytes)) {
                     grant(spare, bytes);
                 } else {
                     withdraw();
@@ -126,17 +127,6 @@ public final class Ledger {
         public void occupy(long bytes) {
             followOwner();
             update(() -> grant(main, owner.hasEnded() ? 0 : bytes));
-        }
-
-        /** Replaces an estimate by the real size. One that was far too low is no room while the pool is overdrawn. */
-        void correct(long bytes) {
-            update(() -> {
-                if (owner.hasEnded() || (bytes > 2 * reserved && main.isOverdrawn())) {
-                    withdraw();
-                } else {
-                    grant(main, bytes);
-                }
-            });
         }
 
         /** Ends the reservation or the wait. The bytes for which it was made can still come. */

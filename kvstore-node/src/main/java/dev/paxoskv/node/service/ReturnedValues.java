@@ -26,12 +26,11 @@ final class ReturnedValues {
         return switch (operation) {
             // writes that are ahead of it in the log can store a value like its own
             case Operation.Put put
-            when put.prevKv() -> Math.max(put.value().length, stored(state, put.key(), new byte[0]));
-            case Operation.DeleteRange delete when delete.prevKv() -> stored(state, delete.key(), delete.rangeEnd());
+            when put.prevKv() -> Math.max(put.value().length, stored(state, put.key(), new byte[0], 0, true));
+            case Operation.DeleteRange delete
+            when delete.prevKv() -> stored(state, delete.key(), delete.rangeEnd(), 0, true);
             case Operation.Range range
-            when !range.keysOnly() && !range.countOnly() ->
-                // locks ask for the first key of a queue
-                range.limit() == 1 && range.rangeEnd().length > 0 ? 0 : stored(state, range.key(), range.rangeEnd());
+            when !range.countOnly() -> stored(state, range.key(), range.rangeEnd(), range.limit(), !range.keysOnly());
             case Operation.Txn txn -> Math.max(bytes(state, txn.success()), bytes(state, txn.failure()));
             case Operation _ -> 0;
         };
@@ -45,7 +44,7 @@ final class ReturnedValues {
         return bytes;
     }
 
-    private static long stored(@Nullable ReadView state, byte[] key, byte[] rangeEnd) {
+    private static long stored(@Nullable ReadView state, byte[] key, byte[] rangeEnd, long limit, boolean values) {
         boolean isOpen = rangeEnd.length == 1 && rangeEnd[0] == 0;
         byte[] end = isOpen ? null : rangeEnd.length == 0 ? Keys.successor(key) : rangeEnd;
         if (state == null || !Keys.isBefore(key, end)) {
@@ -54,13 +53,14 @@ final class ReturnedValues {
         try (ReadView.Hold _ = state.hold()) {
             VersionCursor keys = state.cursor(key, end);
             long bytes = 0;
-            for (int count = 0; keys.next(); count++) {
+            long most = limit > 0 ? limit : Long.MAX_VALUE;
+            for (int count = 0; count < most && keys.next(); count++) {
                 if (count == MOST_KEYS) {
                     long all = state.examinedKeys(Operation.Range.of(key, rangeEnd))
                             .orElse(count);
-                    return Math.clamp(bytes / count * all, LARGE, LARGEST);
+                    return Math.clamp(bytes / count * Math.min(all, most), LARGE, LARGEST);
                 }
-                bytes += Cost.KEY + keys.key().length + keys.info().valueBytes();
+                bytes += Cost.KEY + keys.key().length + (values ? keys.info().valueBytes() : 0);
             }
             return bytes;
         } catch (ReadView.ExpiredException | DamagedStateException unreadable) {

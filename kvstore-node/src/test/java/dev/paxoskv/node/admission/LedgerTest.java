@@ -6,6 +6,7 @@ import dev.paxoskv.node.scope.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,16 +111,21 @@ class LedgerTest {
     }
 
     @Test
-    void estimatesThatAreFarTooLowCannotOverrunTheLimit() {
+    void answersFarAboveTheirEstimateAreSentAndStopFurtherWrites() {
         hoard(1, 48, MB);
-        long sent = holders.stream()
-                .filter(call -> {
-                    call.claim.correct(6 * MB);
-                    return call.claim.charge(call.scope).set(6 * MB);
-                })
-                .count();
-        assertThat(sent).isGreaterThanOrEqualTo(10);
-        assertThat(ledger.used()).isLessThan(ledger.capacity() + 6 * MB);
+        List<Call> executed = List.copyOf(holders.subList(0, 12));
+        Call repeated = holders.getLast();
+        executed.getFirst().claim.occupy(6 * MB);
+        assertThat(repeated.claim.reserve(MB, () -> {})).isTrue();
+
+        for (Call call : executed) {
+            call.claim.occupy(6 * MB);
+            assertThat(call.claim.charge(call.scope).set(6 * MB)).isTrue();
+        }
+        AtomicBoolean granted = new AtomicBoolean();
+        assertThat(repeated.claim.reserve(MB, () -> granted.set(true))).isFalse();
+        executed.forEach(Call::end);
+        assertThat(granted).isTrue();
     }
 
     @Test
