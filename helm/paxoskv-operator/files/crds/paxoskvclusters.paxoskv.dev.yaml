@@ -1614,15 +1614,15 @@ spec:
                     - message: "size must be a quantity of at least 256Mi, for example 20Gi"
                       rule: isQuantity(self) && quantity(self).compareTo(quantity('256Mi')) >= 0
                   storageClassName:
-                    description: The storage class. The default is that of the Kubernetes cluster. You cannot change it later.
+                    description: "The storage class. The default is that of the Kubernetes cluster. If you name another one, the operator replaces one member at a time and deletes its old claim. That needs three members or more."
                     maxLength: 253
                     type: string
                 required:
                 - size
                 type: object
                 x-kubernetes-validations:
-                - message: "storageClassName cannot be changed: restore a backup into a cluster with the other class instead"
-                  rule: has(self.storageClassName) == has(oldSelf.storageClassName) && (!has(self.storageClassName) || self.storageClassName == oldSelf.storageClassName)
+                - message: "storageClassName must be a name of lowercase letters, digits, hyphens and dots"
+                  rule: "!has(self.storageClassName) || (has(oldSelf.storageClassName) && self.storageClassName == oldSelf.storageClassName) || self.storageClassName.matches('^([a-z0-9]+((-+|[.])[a-z0-9]+)*)?$')"
               tls:
                 description: Encryption of all connections.
                 properties:

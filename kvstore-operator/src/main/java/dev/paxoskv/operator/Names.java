@@ -30,6 +30,9 @@ public final class Names {
     /** Annotation of a claim: the bytes that the operator last requested for it. */
     public static final String REQUESTED = "paxoskv.dev/requested-bytes";
 
+    /** Annotation of a claim and of its template: the storage class of the spec for which it was created or adopted. */
+    public static final String STORAGE_CLASS = "paxoskv.dev/storage-class";
+
     /** Annotation of a claim: the UID of the last known pod of this member. */
     public static final String POD_UID = "paxoskv.dev/pod-uid";
 

@@ -87,6 +87,14 @@ final class ObjectChanges {
                         Map.of("resourceVersion", change.version(), "uid", change.uid(), "annotations", marks)));
     }
 
+    Outcome recordClass(Action.RecordClaimClass change) {
+        Map<String, String> marks = Map.of(Names.STORAGE_CLASS, change.storageClass());
+        return patchClaim(
+                change.ordinal(),
+                change.uid(),
+                Map.of("metadata", Map.of("resourceVersion", change.version(), "annotations", marks)));
+    }
+
     private Outcome patchClaim(int ordinal, String uid, Map<String, Object> patch) {
         Resource<PersistentVolumeClaim> claim = claim(ordinal);
         PersistentVolumeClaim found = claim.get();

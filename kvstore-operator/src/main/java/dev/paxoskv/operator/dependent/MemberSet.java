@@ -6,6 +6,7 @@ import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
+import dev.paxoskv.operator.plan.ClaimClass;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -144,7 +145,7 @@ public final class MemberSet {
         return annotations == null ? "" : annotations.getOrDefault(name, "");
     }
 
-    /** Keeps an existing template, which is immutable. To change its size, the planner recreates the StatefulSet. */
+    /** Keeps an existing template, which is immutable. For another size or class, the planner recreates the StatefulSet. */
     private static PersistentVolumeClaim claim(PaxosKVCluster cluster, @Nullable StatefulSet old) {
         Quantity size = old == null
                 ? new Quantity(cluster.getSpec().storage().size())
@@ -158,7 +159,9 @@ public final class MemberSet {
         PersistentVolumeClaim claim =
                 claim(cluster, new ObjectMetaBuilder().withName("data").build(), size);
         if (old != null) {
-            claim.setMetadata(old.getSpec().getVolumeClaimTemplates().getFirst().getMetadata());
+            PersistentVolumeClaim kept = old.getSpec().getVolumeClaimTemplates().getFirst();
+            claim.setMetadata(kept.getMetadata());
+            claim.getSpec().setStorageClassName(kept.getSpec().getStorageClassName());
         }
         return claim;
     }
@@ -177,7 +180,11 @@ public final class MemberSet {
         metadata.setLabels(Names.labels(cluster.getMetadata().getName()));
         CommonMetadata.of(cluster).forClaims().applyTo(metadata);
         return new PersistentVolumeClaimBuilder()
-                .withMetadata(metadata)
+                .withNewMetadataLike(metadata)
+                .addToAnnotations(
+                        Names.STORAGE_CLASS,
+                        ClaimClass.nameOf(cluster.getSpec().storage().storageClassName()))
+                .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
                 .withStorageClassName(cluster.getSpec().storage().storageClassName())

@@ -8,6 +8,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus;
 import dev.paxoskv.operator.job.JobProgress;
 import dev.paxoskv.operator.plan.BootstrapRecord;
+import dev.paxoskv.operator.plan.ClaimClass;
 import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.FormingRecord;
 import dev.paxoskv.operator.plan.Memory;
@@ -106,6 +107,22 @@ final class ObjectViews {
                 .orElse(0L);
     }
 
+    /** The templates of older operators have no record, but their class could not change. */
+    static String storageClass(StatefulSet set) {
+        return set.getSpec().getVolumeClaimTemplates().stream()
+                .findFirst()
+                .map(ObjectViews::storageClass)
+                .map(template -> Objects.requireNonNullElse(template.requested(), template.actual()))
+                .orElse(ClaimClass.DEFAULT);
+    }
+
+    private static ClaimClass storageClass(PersistentVolumeClaim claim) {
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
+        return new ClaimClass(
+                ClaimClass.nameOf(claim.getSpec().getStorageClassName()), annotations.get(Names.STORAGE_CLASS));
+    }
+
     private static long requested(PersistentVolumeClaim claim) {
         Map<String, Quantity> requests = claim.getSpec().getResources() == null
                 ? null
@@ -137,6 +154,7 @@ final class ObjectViews {
                 claim.getMetadata().getUid(),
                 claim.getMetadata().getResourceVersion(),
                 VolumeResize.of(claim, requested(claim), annotations),
+                storageClass(claim),
                 claim.getMetadata().getDeletionTimestamp() != null,
                 owners.stream().anyMatch(owner -> owner.getUid().equals(uid)),
                 nodeGone,

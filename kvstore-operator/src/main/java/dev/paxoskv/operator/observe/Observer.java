@@ -225,6 +225,7 @@ public final class Observer {
                 replicas == 0 ? 0 : first + replicas,
                 ObjectViews.isObserved(set),
                 ObjectViews.storage(set),
+                ObjectViews.storageClass(set),
                 tls(set.getSpec().getTemplate().getMetadata()));
     }
 

@@ -8,6 +8,7 @@ import dev.paxoskv.operator.api.v1alpha1.RecoverySpec;
 import dev.paxoskv.operator.api.v1alpha1.StorageSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import dev.paxoskv.operator.api.v1alpha1.UpdateStrategySpec;
+import dev.paxoskv.operator.plan.ClaimClass;
 import dev.paxoskv.operator.plan.Intent;
 import dev.paxoskv.operator.plan.Setbacks;
 import dev.paxoskv.operator.plan.TlsStage;
@@ -72,6 +73,7 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
                 spec.storage().deletionPolicy() == StorageSpec.DeletionPolicy.Delete,
                 strategy == null || strategy.type() != UpdateStrategySpec.Type.Manual,
                 new Quantity(spec.storage().size()).getNumericalAmount().longValue(),
+                ClaimClass.nameOf(spec.storage().storageClassName()),
                 setbacks,
                 spec.bootstrap() != null
                         && (spec.bootstrap().restore() != null

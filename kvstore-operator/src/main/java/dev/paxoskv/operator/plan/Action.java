@@ -33,7 +33,7 @@ public sealed interface Action {
     /** Changes the number of pods, if the StatefulSet has not changed since the observation. */
     record SetReplicas(int replicas, String version) implements PodChange {}
 
-    /** Deletes the StatefulSet but not its pods. The next reconciliation creates it again with another volume size. */
+    /** Deletes the StatefulSet but not its pods. The next reconciliation creates it again for other volumes. */
     record RecreateSet(String uid) implements Change {}
 
     /** Records the member that forms the cluster, if nothing is recorded yet. */
@@ -60,6 +60,9 @@ public sealed interface Action {
 
     /** Records in a claim which member uses it, and in which pod. */
     record MarkClaim(int ordinal, String uid, String version, String memberId, String podUid) implements Change {}
+
+    /** Records in a claim the storage class that the spec had while the claim was in use. */
+    record RecordClaimClass(int ordinal, String uid, String version, String storageClass) implements Change {}
 
     /** Adds the node of a pod as a learner. */
     record AddLearner(long epoch, int ordinal, String memberId) implements Change {}
@@ -179,6 +182,8 @@ public sealed interface Action {
         NODE_UNREACHABLE,
         RESTORE_REJECTED,
         RESTORE_FAILED,
+        /** The members cannot move to another storage class. */
+        STORAGE_CLASS,
         /** A claim is a copy from another namespace. */
         COPIED_CLAIM,
         /** A claim of another application has a name that a pod needs. */

@@ -20,6 +20,7 @@ public record ClaimView(
         String uid,
         String version,
         ClaimSize size,
+        ClaimClass storageClass,
         boolean deleting,
         boolean owned,
         boolean nodeGone,

@@ -62,6 +62,7 @@ final class ForeignClaims {
                     Action.StartRestore _,
                     Action.FinishRestore _,
                     Action.MarkClaim _,
+                    Action.RecordClaimClass _,
                     Action.AddLearner _,
                     Action.Promote _,
                     Action.Remove _,

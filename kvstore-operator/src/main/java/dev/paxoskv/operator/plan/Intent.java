@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleteClaims claims that no member needs are deleted, and all of them with the resource
  * @param rolls outdated pods that work are restarted
  * @param storageBytes the size of a volume
+ * @param storageClass the class of a volume, or {@link ClaimClass#DEFAULT}
  * @param setbacks what the operator does not try again for now
  * @param restores the cluster starts from a backup
  * @param tls which connections the members should accept
@@ -28,6 +29,7 @@ public record Intent(
         boolean deleteClaims,
         boolean rolls,
         long storageBytes,
+        String storageClass,
         Setbacks setbacks,
         boolean restores,
         TlsStage tls,

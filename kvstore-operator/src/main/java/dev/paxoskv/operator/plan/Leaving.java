@@ -48,7 +48,7 @@ final class Leaving {
     }
 
     /** Otherwise the disruption budget is used up, even if the quorum can spare another member. */
-    private static boolean othersWork(ClusterState now, Member member) {
+    static boolean othersWork(ClusterState now, Member member) {
         return now.membership().voters().stream().allMatch(other -> other.equals(member) || now.works(other));
     }
 }

@@ -78,13 +78,13 @@ final class Repair {
                 .filter(member -> member.ordinal() >= 0 && needsReplacement(now, member))
                 .filter(now::majorityAfterRemoving)
                 .findFirst()
-                .flatMap(member -> replace(now, member));
+                .flatMap(member -> replace(now, member, "a new member replaces it"));
     }
 
-    private static Optional<Action> replace(ClusterState now, Member member) {
+    static Optional<Action> replace(ClusterState now, Member member, String reason) {
         return member.leader()
                 ? now.successorOf(member).map(successor -> new TransferLeader(successor.ordinal(), successor.id()))
-                : Optional.of(Leaving.next(now, member, "a new member replaces it"));
+                : Optional.of(Leaving.next(now, member, reason));
     }
 
     /**

@@ -8,7 +8,15 @@ package dev.paxoskv.operator.plan;
  * @param replicas the highest ordinal of its pods plus one; 0 if it has none
  * @param observed its controller has seen the latest change, so the outdated pods are known
  * @param storageBytes the size of the volumes that it creates
+ * @param storageClass the class of the spec for which it was created
  * @param tls which connections the members in its template accept
  */
 public record SetView(
-        String uid, String version, int first, int replicas, boolean observed, long storageBytes, TlsStage tls) {}
+        String uid,
+        String version,
+        int first,
+        int replicas,
+        boolean observed,
+        long storageBytes,
+        String storageClass,
+        TlsStage tls) {}

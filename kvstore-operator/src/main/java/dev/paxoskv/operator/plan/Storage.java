@@ -2,6 +2,7 @@ package dev.paxoskv.operator.plan;
 
 import dev.paxoskv.operator.plan.Action.DeleteClaim;
 import dev.paxoskv.operator.plan.Action.GrowClaim;
+import dev.paxoskv.operator.plan.Action.RecordClaimClass;
 import dev.paxoskv.operator.plan.Action.RecreateSet;
 import dev.paxoskv.operator.plan.Action.SetClaimOwner;
 import dev.paxoskv.operator.plan.Action.Wait;
@@ -65,22 +66,38 @@ final class Storage {
     static Optional<Action> newClaims(ClusterState now) {
         long wanted = now.intent().storageBytes();
         if (now.existingSet().storageBytes() != wanted) {
-            return Optional.of(new RecreateSet(now.existingSet().uid()));
+            return Optional.of(recreateSet(now));
         }
         return unprovided(now)
                 .map(claim -> new DeleteClaim(
-                        claim.ordinal(), claim.uid(), claim.version(), "it has another size, and never got a volume"));
+                        claim.ordinal(),
+                        claim.uid(),
+                        claim.version(),
+                        "it has another size or class, and never got a volume"));
     }
 
-    /** A wrong size may be why the first member has no volume. */
+    /** For claims without a record, only the StatefulSet shows which class the spec had. So that is saved first. */
+    static Action recreateSet(ClusterState now) {
+        SetView set = now.existingSet();
+        return now.claims().stream()
+                .filter(claim -> claim.storageClass().requested() == null && !claim.deleting())
+                .findFirst()
+                .<Action>map(claim ->
+                        new RecordClaimClass(claim.ordinal(), claim.uid(), claim.version(), set.storageClass()))
+                .orElse(new RecreateSet(set.uid()));
+    }
+
+    /** A wrong size or class may be why the first member has no volume. */
     static Optional<Action> newClaimsWithoutQuorum(ClusterState now) {
-        return unprovided(now).filter(_ -> !now.intent().frozen()).flatMap(_ -> newClaims(now));
+        return StorageMigration.template(now)
+                .or(() -> unprovided(now).filter(_ -> !now.intent().frozen()).flatMap(_ -> newClaims(now)));
     }
 
     private static Optional<ClaimView> unprovided(ClusterState now) {
         return now.claims().stream()
                 .filter(claim -> claim.size().blank() && claim.memberId() == null && !claim.deleting())
-                .filter(claim -> claim.size().requestedBytes() != now.intent().storageBytes())
+                .filter(claim -> claim.size().requestedBytes() != now.intent().storageBytes()
+                        || claim.storageClass().isSuperseded(now.intent().storageClass()))
                 .filter(claim -> now.pod(claim.ordinal()).filter(PodView::stuck).isPresent())
                 .findFirst();
     }

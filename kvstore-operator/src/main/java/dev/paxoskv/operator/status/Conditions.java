@@ -197,7 +197,8 @@ public final class Conditions {
         if (!seen.ordinalsOfDeletedClaims().isEmpty()) {
             return condition("Degraded", true, "ClaimDeleted", problems.deletedClaims());
         }
-        if (found.outcome().result() == Outcome.Result.REJECTED) {
+        if (found.outcome().result() == Outcome.Result.REJECTED
+                && !(found.action() instanceof Action.GrowClaim growth && problems.changesClass(growth.ordinal()))) {
             return condition("Degraded", true, "ActionRejected", found.outcome().text());
         }
         return members();
@@ -214,6 +215,7 @@ public final class Conditions {
             case NODE_UNREACHABLE -> "NodeUnreachable";
             case RESTORE_REJECTED -> "RestoreRejected";
             case RESTORE_FAILED -> "RestoreFailed";
+            case STORAGE_CLASS -> "StorageClassStalled";
             case COPIED_CLAIM -> "CopiedClaim";
             case FOREIGN_CLAIM -> "ForeignClaim";
         };
@@ -238,7 +240,7 @@ public final class Conditions {
                             withPods("the members have no quorum", problems.troubled()));
         }
         List<String> down = problems.down();
-        String rejection = seen.intent().setbacks().growthRejection();
+        String rejection = problems.growthRejection().orElse(null);
         if (down.isEmpty() && rejection != null && !(found.action() instanceof Action.Idle)) {
             return condition("Degraded", true, "ActionRejected", rejection);
         }
@@ -372,6 +374,8 @@ public final class Conditions {
                         .map(text -> condition("SpecAccepted", true, "MembersTooOld", text))
                         .or(() -> problems.largerVolumes()
                                 .map(text -> condition("SpecAccepted", true, "VolumesLarger", text)))
+                        .or(() -> problems.otherClasses()
+                                .map(text -> condition("SpecAccepted", true, "OtherStorageClass", text)))
                         .orElseGet(() -> condition("SpecAccepted", true, "Accepted", "the spec is valid"))
                 : condition("SpecAccepted", false, rejection.reason(), rejection.text());
     }

@@ -99,6 +99,36 @@ final class Problems {
                         + " fits. These claims are larger: " + claims(larger));
     }
 
+    /** Whether a claim gets a successor of another class, so that it need not grow. */
+    boolean changesClass(int ordinal) {
+        return seen.claims().stream()
+                .anyMatch(claim -> claim.ordinal() == ordinal
+                        && claim.storageClass().isOutdated(seen.intent().storageClass()));
+    }
+
+    /** Why a claim that stays cannot get the size of the spec. */
+    Optional<String> growthRejection() {
+        return seen.claims().stream()
+                .filter(claim ->
+                        claim.size().requestedBytes() != seen.intent().storageBytes() && !changesClass(claim.ordinal()))
+                .flatMap(claim ->
+                        Stream.ofNullable(seen.intent().setbacks().growth().get(claim.ordinal())))
+                .findFirst();
+    }
+
+    /** A warning if claims keep another class than that of the spec. */
+    Optional<String> otherClasses() {
+        List<Integer> other = seen.claims().stream()
+                .filter(claim -> claim.ordinal() < seen.intent().replicas())
+                .filter(claim -> claim.storageClass().isTolerated(seen.intent().storageClass()))
+                .map(ClaimView::ordinal)
+                .toList();
+        return other.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "these claims keep another storage class until you replace their members: " + claims(other));
+    }
+
     String deletedClaims() {
         return "the claims of members were deleted, so their volumes are deleted with their pods: "
                 + claims(seen.ordinalsOfDeletedClaims())

@@ -95,7 +95,7 @@ final class Sentences {
                         "recreate",
                         "recreated",
                         "the StatefulSet",
-                        "the volume size has changed; the pods keep running");
+                        "the size or class of the volumes has changed; the pods keep running");
             case Action.RecordBootstrap _ ->
                 new Phrase("Bootstrapping", "choose", "chose", "the first member of the cluster");
             case Action.Bootstrap first ->
@@ -117,6 +117,8 @@ final class Sentences {
                                 + (restore.result().isEmpty() ? "" : ": " + restore.result()));
             case Action.MarkClaim mark ->
                 new Phrase("ScalingUp", "record", "recorded", "which member uses " + claim(mark.ordinal()));
+            case Action.RecordClaimClass claim ->
+                new Phrase("ResizingStorage", "record", "recorded", "the storage class of " + claim(claim.ordinal()));
             case Action.AddLearner learner ->
                 new Phrase("ScalingUp", "add", "added", pod(learner.ordinal()) + " as a learner");
             case Action.Promote learner ->

@@ -79,4 +79,12 @@ class MemberSetTest {
                     .isEqualTo(fresh.equals(template(Map.of(), null)) ? kept : fresh);
         }
     }
+
+    @Test
+    void keepsImmutableClaimTemplate() {
+        StatefulSet old = render(Map.of(), null);
+        StatefulSet changed = render(Map.of("storage", Map.of("size", "2Gi", "storageClassName", "fast")), old);
+        assertThat(changed.getSpec().getVolumeClaimTemplates())
+                .isEqualTo(old.getSpec().getVolumeClaimTemplates());
+    }
 }

@@ -223,8 +223,8 @@ enum Mistake {
         MEMBER_WITHOUT_POD(10),
         LOST_DISK(11),
         UNMARKED_CLAIM(12),
-        LEARNERS(13),
-        OUTSIDERS(14);
+        LEARNERS(14),
+        OUTSIDERS(15);
 
         private final int index;
 

@@ -31,7 +31,7 @@ final class SimFaults {
 
     /** Injects a random fault or change of the spec. */
     void inject() {
-        switch (world.random.nextInt(30)) {
+        switch (world.random.nextInt(32)) {
             case 0, 1, 2 -> scale();
             case 3, 4 -> edit();
             case 5 -> grow();
@@ -53,6 +53,7 @@ final class SimFaults {
             case 26, 27 -> changeTls();
             case 20, 21 -> foreignClaim(world.random.nextInt(FOREIGN_ORDINALS));
             case 28 -> reject();
+            case 30, 31 -> changeClass();
             default -> world.paused = world.chance(20);
         }
     }
@@ -91,6 +92,13 @@ final class SimFaults {
                     .forEach(claim -> claim.needed = world.storage);
         }
         world.note("storage " + world.storage);
+    }
+
+    private void changeClass() {
+        world.generation++;
+        world.storageClass = pick(List.of(ClaimClass.DEFAULT, SimKube.DEFAULT_CLASS, "fast", SimKube.MISSING_CLASS))
+                .orElseThrow();
+        world.note("storage class " + world.storageClass);
     }
 
     private void policy() {
@@ -226,6 +234,7 @@ final class SimFaults {
         Claim empty = new Claim(claim.ordinal, claim.uid, world.kube.newDisk(), claim.requested);
         empty.version = claim.version;
         empty.owned = claim.owned;
+        empty.storageClass = claim.storageClass;
         empty.deleting = claim.deleting;
         empty.foreign = claim.foreign;
         empty.memberId = claim.memberId;
@@ -281,6 +290,9 @@ final class SimFaults {
         world.hibernate = false;
         world.frozen = false;
         world.auto = true;
+        if (world.storageClass.equals(SimKube.MISSING_CLASS)) {
+            world.storageClass = "fast";
+        }
         world.operatorIsolatedTicks = 0;
         if (world.kube.badRevision == world.revision) {
             edit();

@@ -16,6 +16,11 @@ final class SimKube {
     /** A size that the storage cannot provide. */
     static final long TOO_LARGE = 1_000_000;
 
+    static final String DEFAULT_CLASS = "standard";
+
+    /** A storage class that provides no volumes. */
+    static final String MISSING_CLASS = "missing";
+
     /** A StatefulSet. */
     static final class Set {
         final String uid;
@@ -27,6 +32,7 @@ final class SimKube {
         int revision;
         int generation;
         long storage;
+        String storageClass = ClaimClass.DEFAULT;
         TlsStage tls;
 
         Set(String uid, int replicas, int revision, long storage, TlsStage tls) {
@@ -53,6 +59,7 @@ final class SimKube {
         long needed;
 
         boolean ownRequest;
+        ClaimClass storageClass = new ClaimClass(DEFAULT_CLASS, null);
         ClaimView.Origin origin = ClaimView.Origin.UNRECORDED;
 
         @Nullable String clusterId;
@@ -75,6 +82,12 @@ final class SimKube {
             this.disk = disk;
             this.requested = requested;
             provide();
+        }
+
+        /** Sets the class of a new claim. */
+        void request(String name) {
+            storageClass = new ClaimClass(name.equals(ClaimClass.DEFAULT) ? DEFAULT_CLASS : name, name);
+            capacity = name.equals(MISSING_CLASS) ? 0 : capacity;
         }
 
         void provide() {
@@ -213,6 +226,7 @@ final class SimKube {
             }
             if (claim == null) {
                 claim = new Claim(ordinal, newUid(), newDisk(), now.storage);
+                claim.request(now.storageClass);
                 claims.put(ordinal, claim);
             }
             pods.put(ordinal, new Pod(ordinal, newUid(), now.revision, now.tls, claim, random.nextInt(4)));

@@ -256,6 +256,7 @@ final class SimOperator {
                             world.storage,
                             world.tlsRule.apply(decision.seen()));
                     kube.set.version = kube.firstVersion();
+                    kube.set.storageClass = decision.seen().intent().storageClass();
                 }
             }
             case SetReplicas(int replicas, String version) -> setReplicas(decision, replicas, version);
@@ -298,6 +299,13 @@ final class SimOperator {
                             .map(PodView::report)
                             .map(NodeReport::clusterId)
                             .ifPresent(id -> claim.clusterId = id);
+                    claim.version++;
+                }
+            }
+            case Action.RecordClaimClass(int ordinal, String uid, String version, String storageClass) -> {
+                Claim claim = fenced(ordinal, uid, version);
+                if (claim != null) {
+                    claim.storageClass = new ClaimClass(claim.storageClass.actual(), storageClass);
                     claim.version++;
                 }
             }

@@ -164,6 +164,11 @@ final class SimRun {
             return completeRecovery(recovery);
         }
         SimPaxos cluster = world.current();
+        if (world.replicas == 1 && unmetGoal().equals("class")) {
+            world.note("the user scales up to change the storage class");
+            world.replicas = 3;
+            return true;
+        }
         if (cluster == null || cluster.isLive()) {
             return false;
         }
@@ -231,6 +236,11 @@ final class SimRun {
         }
         if (cluster.members.size() != world.replicas) {
             return "too many members";
+        }
+        if (world.claimViews().stream()
+                .anyMatch(claim ->
+                        claim.ordinal() < world.replicas && claim.storageClass().isOutdated(world.storageClass))) {
+            return "class";
         }
         boolean outdated =
                 world.kube.pods.values().stream().anyMatch(pod -> world.isOutdated(pod) || pod.tls != world.tls);

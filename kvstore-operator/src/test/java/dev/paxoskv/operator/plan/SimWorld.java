@@ -34,6 +34,8 @@ final class SimWorld {
     int revision = 1;
     int generation = 1;
     long storage = 1;
+    String storageClass = ClaimClass.DEFAULT;
+    boolean rolls = true;
     TlsStage tls = TlsStage.OFF;
     boolean deleteClaims;
     boolean hibernate;
@@ -159,8 +161,9 @@ final class SimWorld {
                 hibernate,
                 frozen,
                 deleteClaims,
-                true,
+                rolls,
                 storage,
+                storageClass,
                 setbacks,
                 restores,
                 tls,
@@ -196,7 +199,14 @@ final class SimWorld {
         return set == null
                 ? null
                 : new SetView(
-                        set.uid, Integer.toString(set.version), set.first, set.replicas, true, set.storage, set.tls);
+                        set.uid,
+                        Integer.toString(set.version),
+                        set.first,
+                        set.replicas,
+                        true,
+                        set.storage,
+                        set.storageClass,
+                        set.tls);
     }
 
     List<ClaimView> claimViews() {
@@ -207,6 +217,7 @@ final class SimWorld {
                         claim.uid,
                         Integer.toString(claim.version),
                         claim.size(),
+                        claim.storageClass,
                         claim.deleting,
                         claim.owned,
                         auto && claim.nodeGone,

@@ -7,10 +7,13 @@ import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Action.Why;
+import dev.paxoskv.operator.plan.ClaimClass;
+import dev.paxoskv.operator.plan.Setbacks;
 import dev.paxoskv.operator.status.Sample.State;
 import dev.paxoskv.operator.users.UserKeeper;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests which states of pods count as a problem. Each problem causes a warning. */
@@ -162,5 +165,28 @@ class ConditionsTest {
         assertThat(stable.after(new Action.Idle(), Outcome.NOTHING, "Progressing")
                         .getMessage())
                 .contains("a part of the spec is not applied");
+    }
+
+    @Test
+    void rejectedGrowthMattersOnlyForClaimsThatStay() {
+        Sample sample = new Sample(3);
+        sample.setbacks = new Setbacks(Map.of(0, "no"), false);
+        Action growth = new Action.GrowClaim(1, "c", 2);
+        Outcome rejected = new Outcome(Outcome.Result.REJECTED, "never", null);
+        assertThat(degraded(sample).getMessage()).isEqualTo("no");
+        assertThat(sample.after(growth, rejected, "Degraded").getMessage()).isEqualTo("never");
+        sample.storageClass = new ClaimClass("slow", "slow");
+        assertThat(sample.after(growth, rejected, "Degraded").getReason()).isEqualTo("AsExpected");
+    }
+
+    @Test
+    void warnsOfClaimsThatKeepAnotherClass() {
+        Sample sample = new Sample(3);
+        sample.storageClass = new ClaimClass("slow", "slow");
+        assertThat(sample.after(WAIT, Outcome.NOTHING, "SpecAccepted").getReason())
+                .isEqualTo("Accepted");
+        sample.storageClass = new ClaimClass("slow", null);
+        assertThat(sample.after(WAIT, Outcome.NOTHING, "SpecAccepted").getReason())
+                .isEqualTo("OtherStorageClass");
     }
 }

@@ -12,6 +12,7 @@ import dev.paxoskv.operator.observe.SpecReading;
 import dev.paxoskv.operator.placement.Places;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.BootstrapRecord;
+import dev.paxoskv.operator.plan.ClaimClass;
 import dev.paxoskv.operator.plan.ClaimSize;
 import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.ClusterObservation;
@@ -42,7 +43,7 @@ final class Sample {
         apiVersion: paxoskv.dev/v1alpha1
         kind: PaxosKVCluster
         metadata: {name: demo, namespace: shop, uid: u1}
-        spec: {version: 1.0.0, storage: {size: 1Gi}}
+        spec: {version: 1.0.0, storage: {size: 1Gi, storageClassName: fast}}
         """, PaxosKVCluster.class);
 
     private final PlannedStarts starts = new PlannedStarts();
@@ -53,6 +54,8 @@ final class Sample {
     final Map<Integer, AdminWire.Status> statuses = new TreeMap<>();
     List<Integer> withoutSpace = List.of();
     UserKeeper.Result users = new UserKeeper.Result.Unwanted();
+    ClaimClass storageClass = new ClaimClass("fast", "fast");
+    Setbacks setbacks = Setbacks.NONE;
     boolean quorum = true;
     boolean hasRun = true;
 
@@ -88,14 +91,14 @@ final class Sample {
 
     /** Returns the condition of a type after a reconciliation with an action. */
     Condition after(Action action, Outcome result, String type) {
-        SpecReading spec = SpecReading.of(cluster, null, Setbacks.NONE, TlsStage.OFF, now);
+        SpecReading spec = SpecReading.of(cluster, null, setbacks, TlsStage.OFF, now);
         ClusterObservation seen = new ClusterObservation(
                 spec.intent(),
                 new BootstrapRecord(CLUSTER_ID, "m0"),
                 null,
                 hasRun ? new Memory(CLUSTER_ID, 1, voters - 1, null) : Memory.NONE,
                 null,
-                pods.keySet().stream().map(Sample::claim).toList(),
+                pods.keySet().stream().map(this::claim).toList(),
                 List.copyOf(pods.values()),
                 quorum ? membership() : null,
                 List.of());
@@ -124,12 +127,13 @@ final class Sample {
                         .orElseThrow();
     }
 
-    private static ClaimView claim(int ordinal) {
+    private ClaimView claim(int ordinal) {
         return new ClaimView(
                 ordinal,
                 "c",
                 "1",
                 new ClaimSize(1, 1, false, false, null),
+                storageClass,
                 false,
                 false,
                 false,

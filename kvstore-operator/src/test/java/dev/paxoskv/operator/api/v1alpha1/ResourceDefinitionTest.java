@@ -278,9 +278,8 @@ class ResourceDefinitionTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "storage: {size: 1Gi, storageClassName: a}; storage: {size: 1Gi, storageClassName: b}; cannot be"
-                        + " changed",
-                "storage: {size: 1Gi}; storage: {size: 1Gi, storageClassName: b}; cannot be changed",
+                "storage: {size: 1Gi, storageClassName: a}; storage: {size: 1Gi, storageClassName: Fast}; lowercase",
+                "storage: {size: 1Gi}; storage: {size: 1Gi, storageClassName: a-}; lowercase",
                 "replicas: 3; bootstrap: {restore: {claimName: a, path: b}}; cannot be changed"
             })
     void rejectsInvalidChanges(String before, String after, String message) throws IOException {
@@ -310,5 +309,13 @@ class ResourceDefinitionTest {
               name: demo
             spec:
             """ + version + storage + spec + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, gp3--fast.example", "a, ''", "Invalid, Invalid"})
+    void acceptsValidOrUnchangedStorageClass(String before, String after) throws IOException {
+        String storage = "  storage: {size: 1Gi, storageClassName: '";
+        assertThat(problems(cluster(storage + after + "'}"), cluster(storage + before + "'}")))
+                .isEmpty();
     }
 }
