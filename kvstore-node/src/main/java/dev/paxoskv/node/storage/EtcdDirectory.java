@@ -79,6 +79,9 @@ public final class EtcdDirectory {
         if (PARTS.stream().anyMatch(part -> named.endsWith(Path.of(MEMBER, part)))) {
             return Files.exists(directory);
         }
+        if (!Files.isDirectory(directory)) {
+            return false; // a listing would open and close the file, which releases this process's lock on it
+        }
         try (Stream<Path> files = Files.list(directory)) {
             return files.limit(MOST_NAMES)
                     .map(file -> String.valueOf(file.getFileName()))

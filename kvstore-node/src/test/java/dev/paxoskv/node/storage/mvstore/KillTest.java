@@ -93,6 +93,22 @@ class KillTest {
         }
     }
 
+    /** A new member examines each entry of a shared directory, and the lock file is one of them. */
+    @Test
+    void keepsTheLockOfANewSharedDirectory(@TempDir Path directory) throws IOException, InterruptedException {
+        try (NodeStorage _ = new MvStoreEngine().open(directory, options().withSharedDirectory(true))) {
+            Process other = start(directory);
+            try {
+                assertThat(other.inputReader().readLine())
+                        .as("output of the other process")
+                        .isNull();
+                assertThat(other.waitFor()).isEqualTo(1);
+            } finally {
+                other.destroyForcibly().waitFor();
+            }
+        }
+    }
+
     private static String rejection(Runnable opening) {
         try {
             opening.run();
