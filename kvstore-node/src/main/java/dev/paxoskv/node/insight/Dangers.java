@@ -32,12 +32,12 @@ final class Dangers {
         MemberStatus.Security security = securityOf(reported);
         return Stream.concat(
                 expiry(security.certificateMillisLeft(), CERTIFICATE_NOTICE, expired)
-                        .map(
-                                when -> ClusterStatus.alarm(
-                                        reported.member(),
-                                        "certificate_expires",
-                                        "has a certificate that " + when,
-                                        "Replace its files, which needs no restart. Members and clients reject an expired certificate.")),
+                        .map(when -> ClusterStatus.alarm(
+                                reported.member(),
+                                "certificate_expires",
+                                "has a certificate that " + when,
+                                "Replace its files, which needs no restart. Members and clients reject an expired certificate."
+                                        + " The date may be that of a CA in its chain.")),
                 expiry(security.crlMillisLeft(), CRL_NOTICE, expired)
                         .map(when -> ClusterStatus.alarm(
                                 reported.member(),

@@ -244,11 +244,9 @@ public final class NodeTls implements AutoCloseable {
         return new CallGuard(connection -> rejectionOf(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
     }
 
-    /** Returns when the first of the node's current certificates expires; empty without TLS. */
+    /** Returns when the first of the node's current certificates, or of their CAs, expires; empty without TLS. */
     public Optional<Instant> certificateExpiry() {
-        return identities()
-                .map(current -> current.certificate().getNotAfter().toInstant())
-                .min(Comparator.naturalOrder());
+        return identities().map(TlsIdentity::expiry).min(Comparator.naturalOrder());
     }
 
     /** Whether the node has a file with revocation lists. */

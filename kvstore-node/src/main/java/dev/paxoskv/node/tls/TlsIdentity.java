@@ -1,5 +1,6 @@
 package dev.paxoskv.node.tls;
 
+import dev.paxoskv.client.internal.tls.CertificateChains;
 import dev.paxoskv.client.internal.tls.Credentials;
 import dev.paxoskv.client.internal.tls.CurrentKeyManager;
 import dev.paxoskv.client.internal.tls.Pem;
@@ -115,6 +116,16 @@ public final class TlsIdentity implements AutoCloseable {
         return revocations.includeAny(chain);
     }
 
+    /** The earliest end in the chain of the node's certificate, including a CA that the node trusts. */
+    Instant expiry() {
+        List<X509Certificate> trusted = Stream.concat(members.authorities().stream(), clients.authorities().stream())
+                .distinct()
+                .toList();
+        return CertificateChains.firstToExpire(keys.credentials().chain(), trusted)
+                .getNotAfter()
+                .toInstant();
+    }
+
     Optional<Instant> revocationsExpiry() {
         return revocations.expiry();
     }
@@ -172,9 +183,7 @@ public final class TlsIdentity implements AutoCloseable {
         boolean hasOtherAuthorities = trusted != null && trust(members, authorities, trusted);
         if (isRenewed) {
             keys.present(credentials);
-            LOG.infof(
-                    "loaded a new certificate from %s, valid until %s",
-                    options.certificate(), certificate().getNotAfter().toInstant());
+            LOG.infof("loaded a new certificate from %s, valid until %s", options.certificate(), expiry());
         }
         if (isRenewed || hasOtherAuthorities) {
             warnIfDistrusted();

@@ -94,6 +94,11 @@ public final class TestAuthority {
         return directory.resolve("ca.pem");
     }
 
+    /** Certifies the name and key of a CA, which may be this one, with another end. Returns PEM. */
+    public String recertify(TestAuthority subject, Instant end) {
+        return certify(++serials, subject.name, subject.keys, end, Extension.AUTHORITY);
+    }
+
     /** Returns the serial number of the CA certificate. */
     public int serial() {
         return ownSerial;
