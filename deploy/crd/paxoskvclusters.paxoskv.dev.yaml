@@ -1306,7 +1306,7 @@ spec:
                         type: object
                     type: object
                   securityContext:
-                    description: "The security context of the pods. By default, they run as user and group 10001. On OpenShift, the namespace decides."
+                    description: "The security context of the pods. By default, they run as user and group 10001. On OpenShift, the namespace decides. Fields that you leave out, such as fsGroup, keep their defaults, except runAsGroup if you set runAsUser."
                     properties:
                       appArmorProfile:
                         properties:
@@ -1498,7 +1498,7 @@ spec:
                     pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$"
                     type: string
                   survivor:
-                    description: "The pod of the member whose data to use. By default, the operator uses the volume with the most data."
+                    description: "The pod of the member whose data to use. By default, the operator uses the volume with the most data. Required if the members have diverged."
                     pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?-[0-9]$"
                     type: string
                 required:
@@ -1721,7 +1721,7 @@ spec:
                 properties:
                   readyTimeout:
                     default: 10m
-                    description: "How long a restarted member may take to become ready, for example 10m. After this time, the rollout stops."
+                    description: "How long a restarted member may take to become ready, for example 10m. After this time, the rollout stops. A problem that lasts this long sets the condition Stalled."
                     pattern: "^[1-9][0-9]{0,4}[smhd]$"
                     type: string
                   type:
@@ -1814,6 +1814,9 @@ spec:
                     appliedIndex:
                       description: The last log index that the member has applied.
                       type: string
+                    excluded:
+                      description: "Why the member is out: rolled_back, diverged, files_missing, second_cluster or other_address."
+                      type: string
                     memberId:
                       description: "The id of the member, 16 hex digits."
                       type: string
@@ -1889,7 +1892,7 @@ spec:
                     description: Whether all members accept TLS.
                     type: boolean
                   certificateExpiresAt:
-                    description: When the certificate of the members expires.
+                    description: "When the certificate of the members, or a CA in its chain, expires."
                     type: string
                   lastAcceptedSpec:
                     description: "The TLS settings of the last accepted spec. While a spec is rejected, the operator renews certificates with these settings."

@@ -78,6 +78,7 @@ rules:
   - apiGroups: [batch]
     resources: [cronjobs]
     verbs: [get, create, patch, delete]
+  # Only events say why a StatefulSet or a job creates no pod.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create]
+    verbs: [list, create]

@@ -74,7 +74,8 @@
 - apiGroups: [batch]
   resources: [cronjobs]
   verbs: [get, create, patch, delete]
+# Only events say why a StatefulSet or a job creates no pod.
 - apiGroups: [""]
   resources: [events]
-  verbs: [create]
+  verbs: [list, create]
 {{- end -}}

@@ -3634,6 +3634,9 @@ components:
           description: 16 hexadecimal digits; null before the node has a cluster
         role:
           type: string
+        excluded:
+          type: string
+          description: Why the node is out, such as `rolled_back`; missing if it is not
         membership:
           type: string
           description: This node's membership in the newest configuration that it knows

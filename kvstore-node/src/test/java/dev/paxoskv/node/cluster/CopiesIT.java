@@ -40,6 +40,13 @@ class CopiesIT {
 
                 move(peer, original);
                 awaitOut(original, peer, ROLLED_BACK);
+                assertThat(original.http()
+                                .ask("/api/v1/admin/status")
+                                .path("excluded")
+                                .asText())
+                        .isEqualTo("rolled_back");
+                assertThat(peer.http().ask("/api/v1/admin/status").has("excluded"))
+                        .isFalse();
             }
         }
     }

@@ -12,7 +12,6 @@ import dev.paxoskv.operator.backup.BackupObservation.JobView;
 import dev.paxoskv.operator.job.JobProgress;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import jakarta.inject.Inject;
@@ -123,12 +122,7 @@ public final class BackupObserver {
         if (job == null) {
             return null;
         }
-        List<Pod> pods = client.pods()
-                .inNamespace(namespace)
-                .withLabel("job-name", name)
-                .list()
-                .getItems();
-        JobProgress progress = JobProgress.of(job, pods);
+        JobProgress progress = JobProgress.read(client, job);
         JobView.Stage stage = switch (progress.end()) {
             case NOT_YET -> JobView.Stage.RUNNING;
             case DONE -> JobView.Stage.DONE;

@@ -7,6 +7,7 @@ import dev.paxoskv.operator.api.v1alpha1.Unset;
 import dev.paxoskv.operator.backup.BackupObservation.Ended;
 import dev.paxoskv.operator.job.Runner;
 import dev.paxoskv.operator.status.ConditionList;
+import dev.paxoskv.operator.status.Kubectl;
 import dev.paxoskv.operator.status.Unreadable;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -68,7 +69,7 @@ final class BackupStatuses {
         conditions.set("SpecAccepted", false, Unreadable.REASON, text);
         if (BackupObserver.ended(old) == Ended.NOT_YET) {
             conditions.set("Complete", false, Unreadable.REASON, text);
-            conditions.set("Stalled", true, Unreadable.REASON, text);
+            conditions.set("Stalled", true, Unreadable.REASON, new Kubectl(backup).edit(text));
             conditions.remove("Reconciling");
         }
         return unchanged();

@@ -6,6 +6,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVBackupScheduleStatus;
 import dev.paxoskv.operator.api.v1alpha1.Unset;
 import dev.paxoskv.operator.backup.BackupObservation.Ended;
 import dev.paxoskv.operator.status.ConditionList;
+import dev.paxoskv.operator.status.Kubectl;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +42,7 @@ final class ScheduleStatuses {
     /** The status of an invalid schedule. */
     PaxosKVBackupScheduleStatus unreadable(String reason, String text) {
         conditions.set("Scheduled", false, reason, text);
+        conditions.set("Stalled", true, reason, new Kubectl(schedule).edit(text));
         return status(old.lastScheduleTime(), null);
     }
 
@@ -50,6 +52,7 @@ final class ScheduleStatuses {
      * @param rejected why the action failed; null if it succeeded
      */
     PaxosKVBackupScheduleStatus after(ScheduleAction action, @Nullable Instant next, @Nullable String rejected) {
+        conditions.remove("Stalled");
         boolean suspended = Boolean.TRUE.equals(schedule.getSpec().suspend());
         if (rejected != null) {
             conditions.set("Scheduled", false, "ActionRejected", rejected);

@@ -68,9 +68,7 @@ public final class MemberPod {
         this.common = CommonMetadata.of(cluster);
         this.extra = Objects.requireNonNullElse(spec.podTemplate(), PodTemplateSpec.NONE);
         this.image = image(spec, defaults.image());
-        this.securityContext = extra.securityContext() == null
-                ? PodRestrictions.ofPod(defaults.assignsUsers())
-                : PodRestrictions.ofPod(extra.securityContext());
+        this.securityContext = PodRestrictions.ofPod(extra.securityContext(), defaults.assignsUsers());
         this.container = new MemberContainer(cluster, options);
     }
 

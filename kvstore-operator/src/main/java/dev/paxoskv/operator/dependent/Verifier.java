@@ -152,13 +152,7 @@ public final class Verifier {
 
     /** Reads the pods of a job. */
     public JobProgress progress(Job job) {
-        return JobProgress.of(
-                job,
-                client.pods()
-                        .inNamespace(job.getMetadata().getNamespace())
-                        .withLabel("job-name", job.getMetadata().getName())
-                        .list()
-                        .getItems());
+        return JobProgress.read(client, job);
     }
 
     private Job job(PaxosKVCluster cluster, Target target, MemberPod member) {

@@ -2,9 +2,11 @@ package dev.paxoskv.operator.job;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +29,47 @@ public record JobProgress(End end, String text) {
         NOT_YET,
         DONE,
         FAILED
+    }
+
+    /** Reads the progress from the API server. Also asks the events if no pod runs, and no pod says why. */
+    public static JobProgress read(KubernetesClient client, Job job) {
+        String namespace = job.getMetadata().getNamespace();
+        String name = job.getMetadata().getName();
+        List<Pod> pods = client.pods()
+                .inNamespace(namespace)
+                .withLabel("job-name", name)
+                .list()
+                .getItems();
+        JobProgress progress = of(job, pods);
+        return progress.unexplained(job, pods)
+                .flatMap(object -> Warnings.latest(client, object))
+                .map(warning -> new JobProgress(
+                        progress.end,
+                        (progress.text.isEmpty() ? "no pod of the job runs" : progress.text) + "; " + warning
+                                + "; see kubectl -n " + namespace + " describe job " + name))
+                .orElse(progress);
+    }
+
+    /** The job if it lacks a pod, or its pod if that waits without a reason. */
+    private Optional<HasMetadata> unexplained(Job job, List<Pod> pods) {
+        if (end == End.FAILED && pods.isEmpty()) {
+            return Optional.of(job);
+        }
+        if (end != End.NOT_YET
+                || !text.isEmpty()
+                || Boolean.TRUE.equals(job.getSpec().getSuspend())) {
+            return Optional.empty();
+        }
+        return pods.stream().allMatch(pod -> hasPhase(pod, "Failed"))
+                ? Optional.of(job)
+                : pods.stream()
+                        .filter(pod -> hasPhase(pod, "Pending"))
+                        .findFirst()
+                        .map(HasMetadata.class::cast);
+    }
+
+    private static boolean hasPhase(Pod pod, String phase) {
+        return pod.getStatus() != null && phase.equals(pod.getStatus().getPhase());
     }
 
     /** Reads the progress of a job from the job and its pods. */

@@ -42,10 +42,20 @@ public final class PodRestrictions {
                 .build();
     }
 
-    /** The security context of a pod for which the spec sets some fields. */
-    public static PodSecurityContext ofPod(PodSecurityContext given) {
-        PodSecurityContext strictest = ofPod(true);
+    /**
+     * The security context of a pod for which the spec may set some fields. Another user keeps the primary group that the
+     * container runtime gives it, because its access to an existing volume may depend on that.
+     */
+    public static PodSecurityContext ofPod(@Nullable PodSecurityContext given, boolean assignsUsers) {
+        PodSecurityContext strictest = ofPod(assignsUsers);
+        if (given == null) {
+            return strictest;
+        }
+        boolean defaultUser = given.getRunAsUser() == null;
         return new PodSecurityContextBuilder(given)
+                .withRunAsUser((defaultUser ? strictest : given).getRunAsUser())
+                .withRunAsGroup((defaultUser && given.getRunAsGroup() == null ? strictest : given).getRunAsGroup())
+                .withFsGroup((given.getFsGroup() == null ? strictest : given).getFsGroup())
                 .withRunAsNonRoot(Objects.requireNonNullElse(given.getRunAsNonRoot(), true))
                 .withSeccompProfile(
                         Objects.requireNonNullElse(given.getSeccompProfile(), strictest.getSeccompProfile()))

@@ -136,8 +136,10 @@ public final class OperatorMetrics implements Metrics {
         List<Condition> reported = conditions.stream()
                 .filter(condition -> !Verification.Reason.NotVerifiedYet.name().equals(condition.getReason()))
                 .toList();
-        if (reported.stream().noneMatch(condition -> condition.getType().equals(Verification.CONDITION))) {
-            remove(new Owner(CLUSTERS, cluster), Verification.CONDITION);
+        for (String type : List.of(Verification.CONDITION, "Stalled")) {
+            if (reported.stream().noneMatch(condition -> condition.getType().equals(type))) {
+                remove(new Owner(CLUSTERS, cluster), type);
+            }
         }
         reported.forEach(condition -> set(
                 new Owner(CLUSTERS, cluster),

@@ -2,7 +2,9 @@ package dev.paxoskv.operator.observe;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.job.JobProgress;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -60,8 +62,13 @@ public final class CachedObjects implements ClusterObjects {
     }
 
     @Override
-    public List<Pod> podsOf(Job job) {
-        return live.podsOf(job);
+    public JobProgress progressOf(Job job) {
+        return live.progressOf(job);
+    }
+
+    @Override
+    public Optional<String> warningOf(HasMetadata object) {
+        return live.warningOf(object);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.plan.ClaimView.Origin;
 import dev.paxoskv.operator.plan.ClaimView.Restoration;
+import dev.paxoskv.operator.plan.Exclusion;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClaimMarks {
 
     static final String CLUSTER_ID = "paxoskv.dev/cluster-id";
+
+    /** Why the member on the volume was out. */
+    static final String EXCLUDED = "paxoskv.dev/excluded";
 
     /** The {@code spec.bootstrap} that the cluster began with, as JSON. */
     private static final String BOOTSTRAP = "paxoskv.dev/bootstrap";
@@ -36,10 +40,16 @@ public final class ClaimMarks {
         return marks;
     }
 
-    /** The marks for the volume of a running node. */
+    /** The marks for the volume of a running node, for a merge patch: a null removes a mark. */
     public static Map<String, String> ofNode(PaxosKVCluster resource, AdminWire.@Nullable Status node) {
         Map<String, String> marks = ofCluster(resource, node == null ? null : node.clusterId());
         otherNamespace(resource, node).ifPresent(namespace -> marks.put(Names.NAMESPACE, namespace));
+        Exclusion cause = node == null ? null : NodeViews.exclusion(node);
+        if (cause != null && cause.keepsVolume()) {
+            marks.put(EXCLUDED, cause.text());
+        } else if (node != null && node.ready()) {
+            marks.put(EXCLUDED, null);
+        }
         return marks;
     }
 

@@ -1,6 +1,8 @@
 package dev.paxoskv.operator.observe;
 
+import dev.paxoskv.operator.job.JobProgress;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -27,8 +29,11 @@ public interface ClusterObjects {
     /** A job by its name. Never cached. */
     Optional<Job> job(String name);
 
-    /** The pods of a job. */
-    List<Pod> podsOf(Job job);
+    /** The progress of a job. Never cached. */
+    JobProgress progressOf(Job job);
+
+    /** Quotes the latest warning event about an object. Never cached. */
+    Optional<String> warningOf(HasMetadata object);
 
     /** Whether the volume of a claim can only be reached from nodes that no longer exist. */
     boolean isNodeGone(PersistentVolumeClaim claim);

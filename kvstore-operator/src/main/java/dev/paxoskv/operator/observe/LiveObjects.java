@@ -2,6 +2,8 @@ package dev.paxoskv.operator.observe;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.job.JobProgress;
+import dev.paxoskv.operator.job.Warnings;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -84,12 +86,13 @@ public final class LiveObjects implements ClusterObjects {
     }
 
     @Override
-    public List<Pod> podsOf(Job job) {
-        return client.pods()
-                .inNamespace(namespace)
-                .withLabel("job-name", job.getMetadata().getName())
-                .list()
-                .getItems();
+    public JobProgress progressOf(Job job) {
+        return JobProgress.read(client, job);
+    }
+
+    @Override
+    public Optional<String> warningOf(HasMetadata object) {
+        return Warnings.latest(client, object);
     }
 
     /** Only volumes that are bound to nodes by name, such as local volumes, are lost with their node. */

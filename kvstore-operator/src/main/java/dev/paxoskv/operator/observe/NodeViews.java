@@ -5,10 +5,12 @@ import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.plan.Exclusion;
 import dev.paxoskv.operator.plan.Membership;
 import dev.paxoskv.operator.plan.NodeReport;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the answers of nodes to the types of the planner. */
 final class NodeViews {
@@ -24,7 +26,32 @@ final class NodeViews {
                 .filter(ordinal -> ordinal >= 0)
                 .toList();
         String clusterId = "".equals(status.clusterId()) ? null : status.clusterId();
-        return new NodeReport(status.memberId(), clusterId, status.ready(), status.appliedIndex(), ordinals);
+        return new NodeReport(
+                status.memberId(), clusterId, status.ready(), status.appliedIndex(), ordinals, exclusion(status));
+    }
+
+    /** Why a node is out; null if it is not. */
+    static @Nullable Exclusion exclusion(AdminWire.Status status) {
+        if (status.ready()) {
+            return null;
+        }
+        return status.excluded() == null
+                ? inWords(status.detail(), "member " + status.memberId())
+                : Exclusion.of(status.excluded());
+    }
+
+    /** Releases 0.2 and 0.3 have the cause only in a text, which can also be about another member. */
+    private static @Nullable Exclusion inWords(String detail, String self) {
+        if (detail.contains(self + " was rolled back")) {
+            return Exclusion.ROLLED_BACK;
+        }
+        if (detail.contains(self + " differs from") || detail.contains("the state of this member differs")) {
+            return Exclusion.DIVERGED;
+        }
+        if (detail.startsWith("this node") && detail.contains("a second cluster")) {
+            return Exclusion.SECOND_CLUSTER;
+        }
+        return detail.contains(self + " has the peer address") ? Exclusion.OTHER_ADDRESS : null;
     }
 
     static Membership membership(String cluster, Cluster answer) {

@@ -10,6 +10,7 @@ import dev.paxoskv.operator.job.JobProgress;
 import dev.paxoskv.operator.plan.BootstrapRecord;
 import dev.paxoskv.operator.plan.ClaimClass;
 import dev.paxoskv.operator.plan.ClaimView;
+import dev.paxoskv.operator.plan.Exclusion;
 import dev.paxoskv.operator.plan.FormingRecord;
 import dev.paxoskv.operator.plan.Memory;
 import dev.paxoskv.operator.plan.RestoreJob;
@@ -57,7 +58,7 @@ final class ObjectViews {
      *
      * @param clusterId the recorded id of the new cluster
      */
-    static RestoreJob restore(PaxosKVCluster resource, Job job, List<Pod> pods, String clusterId) {
+    static RestoreJob restore(PaxosKVCluster resource, Job job, JobProgress progress, String clusterId) {
         String version = job.getMetadata().getResourceVersion();
         Map<String, String> annotations =
                 Objects.requireNonNullElse(job.getMetadata().getAnnotations(), Map.of());
@@ -67,7 +68,6 @@ final class ObjectViews {
                     version,
                     "the job " + job.getMetadata().getName() + " belongs to another cluster");
         }
-        JobProgress progress = JobProgress.of(job, pods);
         boolean suspended = Boolean.TRUE.equals(job.getSpec().getSuspend());
         RestoreJob.Stage stage = switch (progress.end()) {
             case DONE -> RestoreJob.Stage.DONE;
@@ -162,7 +162,8 @@ final class ObjectViews {
                 annotations.get(ClaimMarks.CLUSTER_ID),
                 annotations.get(Names.POD_UID),
                 ClaimMarks.restoration(resource, annotations),
-                ClaimMarks.origin(resource, annotations, node));
+                ClaimMarks.origin(resource, annotations, node),
+                Exclusion.of(annotations.get(ClaimMarks.EXCLUDED)));
     }
 
     /** Whether the controller of a StatefulSet has seen its latest change. */

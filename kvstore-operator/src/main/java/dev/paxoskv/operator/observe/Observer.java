@@ -15,6 +15,7 @@ import dev.paxoskv.operator.plan.ClusterObservation;
 import dev.paxoskv.operator.plan.FormingRecord;
 import dev.paxoskv.operator.plan.Intent;
 import dev.paxoskv.operator.plan.Memory;
+import dev.paxoskv.operator.plan.MissingPods;
 import dev.paxoskv.operator.plan.PodView;
 import dev.paxoskv.operator.plan.RestoreJob;
 import dev.paxoskv.operator.plan.RestoreRecord;
@@ -56,6 +57,7 @@ public final class Observer {
     private final NodeAdmin admin;
     private final Clock clock;
     private final LostNodes lostNodes = new LostNodes();
+    private final PodCreation creation = new PodCreation();
 
     @Inject
     public Observer(NodeAdmin admin, Clock clock) {
@@ -90,7 +92,11 @@ public final class Observer {
                 formed,
                 restoreJob(resource, formed, objects),
                 memory.orOfClaims(intent, formed, claimViews),
-                set == null ? null : setView(set),
+                set == null
+                        ? null
+                        : setView(
+                                set,
+                                creation.missing(set, pods.keySet(), readyTimeout(resource), objects, clock.instant())),
                 claimViews,
                 podViews(resource, set, pods, statuses, nodes),
                 report.map(found -> NodeViews.membership(name, found)).orElse(null),
@@ -130,7 +136,7 @@ public final class Observer {
         boolean seen = status != null && status.clusterId() != null;
         return formed instanceof RestoreRecord recorded && !seen
                 ? objects.job(Names.restore(resource.getMetadata().getName()))
-                        .map(job -> ObjectViews.restore(resource, job, objects.podsOf(job), recorded.clusterId()))
+                        .map(job -> ObjectViews.restore(resource, job, objects.progressOf(job), recorded.clusterId()))
                         .orElse(null)
                 : null;
     }
@@ -215,7 +221,7 @@ public final class Observer {
         return statuses;
     }
 
-    private static SetView setView(StatefulSet set) {
+    private static SetView setView(StatefulSet set, @Nullable MissingPods missing) {
         int replicas = Objects.requireNonNullElse(set.getSpec().getReplicas(), 1);
         int first = ObjectViews.firstOrdinal(set);
         return new SetView(
@@ -226,7 +232,8 @@ public final class Observer {
                 ObjectViews.isObserved(set),
                 ObjectViews.storage(set),
                 ObjectViews.storageClass(set),
-                tls(set.getSpec().getTemplate().getMetadata()));
+                tls(set.getSpec().getTemplate().getMetadata()),
+                missing);
     }
 
     private static List<ClaimView> claimViews(
@@ -251,7 +258,7 @@ public final class Observer {
             Map<Integer, AdminWire.Status> statuses,
             LostNodes.Found nodes) {
         String name = resource.getMetadata().getName();
-        Duration readyTimeout = readyTimeout(resource.getSpec().updateStrategy());
+        Duration readyTimeout = readyTimeout(resource);
         Instant now = clock.instant();
         List<PodView> views = new ArrayList<>();
         pods.forEach((ordinal, pod) -> {
@@ -285,7 +292,9 @@ public final class Observer {
         return TlsStage.of(Names.tls(metadata));
     }
 
-    private static Duration readyTimeout(@Nullable UpdateStrategySpec strategy) {
+    /** How long a member may take to become ready. */
+    public static Duration readyTimeout(PaxosKVCluster resource) {
+        UpdateStrategySpec strategy = resource.getSpec().updateStrategy();
         return strategy == null || strategy.readyTimeout() == null
                 ? READY_TIMEOUT
                 : Durations.parse(strategy.readyTimeout());

@@ -53,7 +53,7 @@ final class RecoveryViews {
     }
 
     private static VolumeJob job(int ordinal, boolean converts, Job job, ClusterObjects objects) {
-        JobProgress progress = JobProgress.of(job, objects.podsOf(job));
+        JobProgress progress = objects.progressOf(job);
         return switch (progress.end()) {
             case NOT_YET -> new VolumeJob(ordinal, converts, VolumeJob.State.RUNNING, progress.text(), null);
             case FAILED -> new VolumeJob(ordinal, converts, VolumeJob.State.FAILED, progress.text(), null);

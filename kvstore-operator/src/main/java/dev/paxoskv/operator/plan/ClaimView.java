@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param podUid the last known pod of this member
  * @param restoration the state of the restore to this volume
  * @param origin where its member ran
+ * @param exclusion why its member was out; null if it never was, or has served since
  */
 public record ClaimView(
         int ordinal,
@@ -28,7 +29,8 @@ public record ClaimView(
         @Nullable String clusterId,
         @Nullable String podUid,
         Restoration restoration,
-        Origin origin) {
+        Origin origin,
+        @Nullable Exclusion exclusion) {
 
     /** The namespace that is recorded on a claim. */
     public enum Origin {
@@ -37,6 +39,11 @@ public record ClaimView(
         OTHER_NAMESPACE,
         /** None is recorded, but the node on the volume is a member in another namespace. */
         REPORTED_ELSEWHERE
+    }
+
+    /** Whether only the user may delete it, because the volume may have the only copy of a write. */
+    public boolean isKept() {
+        return exclusion != null && !deleting;
     }
 
     boolean isCopy() {

@@ -74,7 +74,7 @@ final class Joining {
             return Optional.of(new RestartPod(pod.ordinal(), pod.uid(), false, "its volume was deleted"));
         }
         if (removed || claim.get().deleting() || claim.get().nodeGone() || now.isCreatedTooLate(claim.get())) {
-            return Optional.of(replaceVolume(pod, claim.get()));
+            return claim.filter(old -> !old.isKept()).map(old -> replaceVolume(pod, old));
         }
         return report == null ? Optional.empty() : Optional.of(join(now, pod, claim.get(), report.memberId()));
     }

@@ -124,7 +124,7 @@ final class Lifecycle {
     static Optional<Action> restartBrokenPod(ClusterState now) {
         return now.pods().stream()
                 .filter(pod -> pod.outdated() && !pod.deleting() && !now.isClaimDeleted(pod))
-                .filter(pod -> !pod.ready() && pod.stuck())
+                .filter(pod -> !pod.ready() && pod.stuck() && !Exclusions.hasLastCopy(now, pod))
                 .findFirst()
                 .map(pod ->
                         new RestartPod(pod.ordinal(), pod.uid(), false, "it is not ready, and its template changed"));

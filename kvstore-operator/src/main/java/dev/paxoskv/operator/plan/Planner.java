@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
  * <li>A cluster is formed once.
  * </ul>
  *
- * <p>Finally, {@link ForeignClaims} checks the chosen action.
+ * <p>Finally, {@link Exclusions} and {@link ForeignClaims} check the chosen action.
  *
  * <p>Stateless and thread-safe.
  */
@@ -29,6 +29,7 @@ public final class Planner {
     static final List<Rule> RULES = List.of(
             Lifecycle::paused,
             Storage::urgent,
+            Exclusions::record,
             Recovering::recovery,
             Lifecycle::hibernation,
             Copies::copiedClaims,
@@ -68,7 +69,7 @@ public final class Planner {
 
     /** With other rules, for tests. */
     Planner(List<Rule> rules) {
-        this(rules, ForeignClaims::guard);
+        this(rules, (now, action) -> ForeignClaims.guard(now, Exclusions.guard(now, action)));
     }
 
     /** With other rules and another guard, which may replace the chosen action. For tests. */

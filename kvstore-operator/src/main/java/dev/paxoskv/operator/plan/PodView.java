@@ -26,4 +26,10 @@ public record PodView(
         boolean silent,
         TlsStage tls,
         @Nullable String trouble,
-        @Nullable NodeReport report) {}
+        @Nullable NodeReport report) {
+
+    /** Why its member is out; null if it is not, or does not answer. */
+    public @Nullable Exclusion exclusion() {
+        return report == null ? null : report.exclusion();
+    }
+}

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Members that the operator cannot reach are not lost. A member is ready only while there is a quorum, so one ready pod
  * is enough to reject the request. Otherwise, the operator stops all members and reads all volumes:
  * <ul>
- * <li>If the volumes of a majority are intact and not rolled back, it starts the members again, unless they are
+ * <li>If the volumes of a majority are intact and may serve, it starts the members again, unless they are
  * {@link Copies copies}.
  * <li>Otherwise, the volume with the most data becomes a new cluster with one member, in its own pod. The operator deletes
  * the other volumes after this member has served clients, and only if the user requests it.

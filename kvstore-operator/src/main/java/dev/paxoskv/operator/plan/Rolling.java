@@ -7,6 +7,7 @@ import dev.paxoskv.operator.plan.Action.Why;
 import dev.paxoskv.operator.plan.Membership.Member;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -42,19 +43,27 @@ final class Rolling {
     }
 
     private static Action waitFor(ClusterState now, List<Optional<PodView>> awaited) {
+        MissingPods missing = now.existingSet().missing();
+        if (missing != null && missing.late()) {
+            return stalledBy(missing.text());
+        }
         return awaited.stream()
                 .flatMap(Optional::stream)
                 .filter(PodView::late)
                 .findFirst()
-                .<Action>map(pod -> new Wait(Why.STALLED, stalledText(now, pod)))
+                .map(pod -> stalledBy(now.name(pod) + " was not ready in time: " + trouble(pod)))
                 .orElseGet(() -> new Wait(Why.ROLLING, "waiting until the restarted members are ready"));
     }
 
-    /** The message for a pod that stops the rollout. */
-    private static String stalledText(ClusterState now, PodView pod) {
-        String trouble = pod.trouble() == null ? "Kubernetes reports no reason" : pod.trouble();
-        return "the rollout stopped: " + now.name(pod) + " was not ready in time: " + trouble
-                + "; fix the cause, or revert the spec";
+    private static String trouble(PodView pod) {
+        Exclusion cause = pod.exclusion();
+        return cause == null
+                ? Objects.requireNonNullElse(pod.trouble(), "Kubernetes reports no reason")
+                : "it is out as " + cause.text();
+    }
+
+    private static Action stalledBy(String cause) {
+        return new Wait(Why.STALLED, "the rollout stopped: " + cause + "; fix the cause, or revert the spec");
     }
 
     /** Reports a rollout that cannot continue. Earlier rules may change the members, which may help. */

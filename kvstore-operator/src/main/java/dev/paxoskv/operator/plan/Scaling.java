@@ -35,7 +35,7 @@ final class Scaling {
         }
         int needed = Math.max(now.existingSet().replicas(), now.intent().replicas());
         return now.claims().stream()
-                .filter(claim -> claim.ordinal() >= needed && !claim.deleting())
+                .filter(claim -> claim.ordinal() >= needed && !claim.deleting() && !claim.isKept())
                 .filter(claim -> now.pod(claim.ordinal()).isEmpty())
                 .filter(claim -> now.membership().at(claim.ordinal()).isEmpty())
                 .findFirst()

@@ -1,5 +1,7 @@
 package dev.paxoskv.operator.plan;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A StatefulSet.
  *
@@ -10,6 +12,7 @@ package dev.paxoskv.operator.plan;
  * @param storageBytes the size of the volumes that it creates
  * @param storageClass the class of the spec for which it was created
  * @param tls which connections the members in its template accept
+ * @param missing the pods that it fails to create; null if there are none
  */
 public record SetView(
         String uid,
@@ -19,4 +22,5 @@ public record SetView(
         boolean observed,
         long storageBytes,
         String storageClass,
-        TlsStage tls) {}
+        TlsStage tls,
+        @Nullable MissingPods missing) {}

@@ -6,6 +6,7 @@ import dev.paxoskv.operator.plan.Action.Trouble;
 import dev.paxoskv.operator.plan.Memory.Stage;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -42,7 +43,7 @@ final class VolumeComparison {
         int majority = ClusterState.majority(voters.size());
         long present = intact.stream()
                 .filter(volume -> voters.contains(volume.content().memberId()))
-                .filter(volume -> !volume.content().rolledBack())
+                .filter(volume -> exclusion(volume.ordinal(), volume.content()).isEmpty())
                 .count();
         if (!intact.isEmpty() && present >= majority && !now.isCopy()) {
             return Recovering.reject(
@@ -55,7 +56,32 @@ final class VolumeComparison {
                             + ". Volumes that cannot be read may have the newest data. If such a volume is lost for"
                             + " good, delete its claim");
         }
-        return choose(asked);
+        boolean diverged = intact.stream()
+                .flatMap(volume -> exclusion(volume.ordinal(), volume.content()).stream())
+                .anyMatch(Exclusion.DIVERGED::equals);
+        return diverged ? chosenByUser(asked) : choose(asked);
+    }
+
+    /**
+     * Why the member would be out after a start. Its claim knows more than its job: only a running node can tell whether a
+     * majority confirms its data, and the jobs of older images report no rollback.
+     */
+    private Optional<Exclusion> exclusion(int ordinal, VolumeContent content) {
+        return content.rolledBack()
+                ? Optional.of(Exclusion.ROLLED_BACK)
+                : now.claim(ordinal)
+                        .filter(claim -> content.memberId().equals(claim.memberId()))
+                        .map(ClaimView::exclusion)
+                        .filter(cause -> cause != Exclusion.FILES_MISSING);
+    }
+
+    /** Of different histories, the longest one is no better than the others. */
+    private Action chosenByUser(Intent.Recovery asked) {
+        return intact.stream().anyMatch(volume -> volume.ordinal() == asked.survivor())
+                ? new AdvanceRecovery(Stage.CONVERTING, asked.survivor(), findings())
+                : Recovering.reject(
+                        "the members have different data, so set survivor to the pod whose data you want to keep: "
+                                + findings());
     }
 
     /** The voters of the newest configuration on any volume. */
@@ -102,7 +128,9 @@ final class VolumeComparison {
                                 ? "is of cluster " + content.clusterId()
                                 : "has data up to log index " + content.lastSlot()
                                         + (content.removed() ? ", of a removed member" : "")
-                                        + (content.rolledBack() ? ", and was rolled back" : "");
+                                        + exclusion(job.ordinal(), content)
+                                                .map(cause -> ", and is out as " + cause.text())
+                                                .orElse("");
         return "the volume of " + now.name(job.ordinal()) + " " + text;
     }
 }

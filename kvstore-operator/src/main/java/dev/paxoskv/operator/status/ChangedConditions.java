@@ -43,7 +43,7 @@ public final class ChangedConditions {
                     "ClassesApplied",
                     "LeaderZonesApplied",
                     Verification.CONDITION -> "False";
-            case "Ready" -> "True";
+            case "Ready", StalledCondition.TYPE -> "True";
             default -> "";
         };
         return condition.getStatus().equals(reported);

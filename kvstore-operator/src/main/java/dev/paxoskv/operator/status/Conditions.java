@@ -13,6 +13,7 @@ import dev.paxoskv.operator.plan.BootstrapRecord;
 import dev.paxoskv.operator.plan.ClusterObservation;
 import dev.paxoskv.operator.plan.Intent;
 import dev.paxoskv.operator.plan.Membership;
+import dev.paxoskv.operator.plan.MissingPods;
 import dev.paxoskv.operator.plan.PodView;
 import dev.paxoskv.operator.plan.TlsStage;
 import dev.paxoskv.operator.tls.TlsState;
@@ -34,6 +35,7 @@ public final class Conditions {
     private final ConditionList conditions;
     private final Problems problems;
     private final Sentences sentences;
+    private final Instant now;
 
     /**
      * Prepares the conditions of a cluster.
@@ -43,6 +45,7 @@ public final class Conditions {
      */
     Conditions(Findings found, PaxosKVClusterStatus old, @Nullable Long generation, Instant now) {
         this.found = found;
+        this.now = now;
         this.generation = generation;
         this.seen = found.seen().observation();
         this.conditions = new ConditionList(old.conditions(), generation, now);
@@ -54,13 +57,7 @@ public final class Conditions {
         return Stream.of(
                         Stream.of(
                                 available(), ready(), progressing(), degraded(), encrypted(), paused(), specAccepted()),
-                        Stream.of(
-                                        monitored(),
-                                        usersApplied(),
-                                        classesApplied(),
-                                        archived(),
-                                        archiveVerified(),
-                                        stalled())
+                        Stream.of(monitored(), usersApplied(), classesApplied(), archived(), archiveVerified())
                                 .flatMap(Optional::stream),
                         PlacementConditions.of(found, conditions))
                 .flatMap(some -> some)
@@ -181,6 +178,13 @@ public final class Conditions {
                 && trouble != Action.Trouble.NODE_UNREACHABLE) {
             return condition("Degraded", true, reason(trouble), text);
         }
+        if (found.tls().hasExpired(now) && !seen.intent().hibernate()) {
+            return condition(
+                    "Degraded",
+                    true,
+                    "CertificateExpired",
+                    String.valueOf(found.tls().problem()));
+        }
         if (seen.pods().stream().anyMatch(PodView::silent)) {
             return condition("Degraded", true, reason(Action.Trouble.NODE_UNREACHABLE), problems.silentPods());
         }
@@ -227,6 +231,21 @@ public final class Conditions {
         }
         if (found.action() instanceof Action.Wait(Why why, String text) && why == Why.STORAGE_REJECTED) {
             return condition("Degraded", true, "ActionRejected", text);
+        }
+        MissingPods missing = seen.set() == null ? null : seen.set().missing();
+        if (missing != null) {
+            return condition(
+                    "Degraded",
+                    true,
+                    "PodMissing",
+                    new Kubectl(found.cluster())
+                            .advise(
+                                    missing.text(),
+                                    "describe statefulset " + seen.intent().name()));
+        }
+        Optional<String> excluded = problems.excluded();
+        if (excluded.isPresent() && !isUnreachable()) {
+            return condition("Degraded", true, seen.membership() == null ? "QuorumLost" : "MemberDown", excluded.get());
         }
         boolean onlyMemberStarts =
                 seen.memory().topOrdinal() == 0 && found.starting().contains(0);
@@ -357,12 +376,6 @@ public final class Conditions {
                 paused,
                 paused ? "PausedByAnnotation" : "NotPaused",
                 paused ? "remove the annotation paxoskv.dev/paused to continue" : "the operator is active");
-    }
-
-    /** Tells Flux and Argo CD that waiting does not help. By convention, it exists only while it is true. */
-    private Optional<Condition> stalled() {
-        return Optional.ofNullable(found.spec().rejection())
-                .map(rejection -> condition("Stalled", true, rejection.reason(), rejection.text()));
     }
 
     private Condition specAccepted() {

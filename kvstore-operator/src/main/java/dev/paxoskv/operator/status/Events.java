@@ -65,7 +65,12 @@ public final class Events {
 
     /** Reports a changed condition. */
     public void publish(PaxosKVCluster cluster, Condition condition) {
-        tell(cluster, !condition.getType().equals("Ready"), condition.getReason(), condition.getMessage());
+        String type = condition.getType();
+        tell(
+                cluster,
+                !type.equals("Ready"),
+                type.equals(StalledCondition.TYPE) ? type : condition.getReason(),
+                condition.getMessage());
     }
 
     /**

@@ -171,6 +171,15 @@ final class Problems {
         return found.starting().contains(ordinal) || (seen.intent().hibernate() && stops);
     }
 
+    /** The members that are out, after all that are down. Empty if none is out. */
+    Optional<String> excluded() {
+        String others =
+                Stream.concat(down().stream(), troubled().stream()).distinct().collect(Collectors.joining("; "));
+        String context = (seen.membership() == null ? "the members have no quorum" : "members are not ready")
+                + (others.isEmpty() ? "" : ": " + others);
+        return new ExcludedMembers(found).stall().map(stall -> context + ". " + stall.text());
+    }
+
     /** The pods for which Kubernetes reports a problem. */
     List<String> troubled() {
         return troubledPods().map(pod -> describe(pod.ordinal())).toList();

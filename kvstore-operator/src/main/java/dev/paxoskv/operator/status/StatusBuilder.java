@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class StatusBuilder {
 
     private final Clock clock;
+    private final StalledCondition stalled = new StalledCondition();
 
     @Inject
     public StatusBuilder(Clock clock) {
@@ -73,7 +74,8 @@ public final class StatusBuilder {
                 found.loginRequired() == null ? old.loginRequired() : found.loginRequired(),
                 recovery(found, old),
                 found.archive() == null ? null : found.archive().window(),
-                new Conditions(found, old, generation, clock.instant()).build());
+                stalled.addTo(
+                        new Conditions(found, old, generation, clock.instant()).build(), found, old, clock.instant()));
     }
 
     /** Whether the status has changed, apart from the progress of the log, and that of the archive within a minute. */
@@ -92,7 +94,8 @@ public final class StatusBuilder {
                         null,
                         member.pvcUid(),
                         member.node(),
-                        member.zone()))
+                        member.zone(),
+                        member.excluded()))
                 .toList();
         return new PaxosKVClusterStatus(
                 status.observedGeneration(),
@@ -242,7 +245,8 @@ public final class StatusBuilder {
                 status == null ? (before == null ? null : before.appliedIndex()) : Long.toString(status.appliedIndex()),
                 claim.map(ClaimView::uid).orElse(null),
                 found.places().of(ordinal).node(),
-                found.places().of(ordinal).zone());
+                found.places().of(ordinal).zone(),
+                new ExcludedMembers(found).causeOf(ordinal));
     }
 
     /** Without a quorum, there is no leader. */

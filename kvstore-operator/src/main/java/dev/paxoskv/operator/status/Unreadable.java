@@ -32,7 +32,7 @@ public final class Unreadable {
         conditions.set("Ready", false, REASON, message);
         conditions.set("Progressing", false, REASON, message);
         conditions.set("SpecAccepted", false, REASON, message);
-        conditions.set("Stalled", true, REASON, message);
+        conditions.set(StalledCondition.TYPE, true, REASON, new Kubectl(cluster).edit(message));
         return new PaxosKVClusterStatus(
                 generation,
                 old.clusterId(),

@@ -88,6 +88,9 @@ public final class CertificateKeeper {
         } catch (KubernetesClientException e) {
             kept.fail(Rejection.text(e));
         }
+        if (mode != Mode.Disabled) {
+            kept.checkExpiry(clock.instant());
+        }
         TlsState state = state(cluster, mode, spec, desired(mode, spec, current, kept.members), kept);
         return kept.authority == null || kept.members == null
                 ? state
@@ -108,6 +111,19 @@ public final class CertificateKeeper {
 
         Progress(ClientChecks checks) {
             this.checks = checks;
+        }
+
+        void checkExpiry(Instant now) {
+            try {
+                if (members != null) {
+                    members.credentials()
+                            .lapse(now)
+                            .ifPresent(lapse ->
+                                    fail("clients reject the members, because " + lapse + ": renew it at its source"));
+                }
+            } catch (UnusableException e) {
+                fail(String.valueOf(e.getMessage()));
+            }
         }
 
         void fail(String problem) {

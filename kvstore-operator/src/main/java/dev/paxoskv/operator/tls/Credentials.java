@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.tls;
 
+import dev.paxoskv.client.internal.tls.CertificateChains;
 import dev.paxoskv.client.internal.tls.CertificateRules;
 import dev.paxoskv.operator.admin.ClientCertificate;
 import dev.paxoskv.operator.admin.ClusterTrust;
@@ -11,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -61,8 +63,23 @@ record Credentials(String certificate, String key, String authorities) {
         return new ClientCertificate(first, Pem.key(key, first));
     }
 
+    /** The earliest end in the chain, including its CA. */
     Instant expiry() throws UnusableException {
-        return first().getNotAfter().toInstant();
+        return firstToExpire().getNotAfter().toInstant();
+    }
+
+    /** Names the certificate of the chain that has expired; empty if none has. */
+    Optional<String> lapse(Instant now) throws UnusableException {
+        X509Certificate ended = firstToExpire();
+        String kind =
+                ended.equals(first()) ? "the certificate" : "the CA certificate " + ended.getSubjectX500Principal();
+        return CertificateRules.hasExpired(ended, now)
+                ? Optional.of(kind + " expired at " + ended.getNotAfter().toInstant())
+                : Optional.empty();
+    }
+
+    private X509Certificate firstToExpire() throws UnusableException {
+        return CertificateChains.firstToExpire(Pem.certificates(certificate), Pem.certificates(authorities));
     }
 
     private X509Certificate first() throws UnusableException {

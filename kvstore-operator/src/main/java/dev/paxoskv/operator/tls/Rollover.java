@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,11 +27,16 @@ record Rollover(Credentials credentials, Instant since) {
      * @param wanted the latest certificate from the configured source
      * @param overlap how long the members and clients have to read a change of the authorities
      * @return this object if there is nothing to do now
+     * @throws UnusableException if an expired chain would replace one that clients accept
      */
     Rollover towards(Credentials wanted, Duration overlap, Instant now) throws UnusableException {
         Set<X509Certificate> trusted = new LinkedHashSet<>(Pem.certificates(credentials.authorities()));
         List<X509Certificate> next = Pem.certificates(wanted.authorities());
         boolean expired = now.isAfter(credentials.expiry().minus(READ_DELAY));
+        Optional<String> lapse = wanted.lapse(now);
+        if (lapse.isPresent() && !expired) {
+            throw new UnusableException("clients would reject the new certificate: " + lapse.get());
+        }
         if (!trusted.containsAll(next)) {
             trusted.addAll(next);
             return with(expired ? wanted : credentials, Pem.of(trusted), now);

@@ -17,7 +17,7 @@ public final class Answers {
 
     public static AdminWire.Status status(
             String memberId, @Nullable String clusterId, boolean ready, long applied, String version, int level) {
-        return status(memberId, clusterId, ready, applied, version, level, null);
+        return status(memberId, clusterId, ready, applied, version, level, null, null);
     }
 
     public static AdminWire.Status status(
@@ -27,11 +27,12 @@ public final class Answers {
             long applied,
             String version,
             int level,
-            @Nullable Placed placement) {
+            @Nullable Placed placement,
+            @Nullable String excluded) {
         MemberList none = new MemberList(0, false, List.of(), List.of());
         return new AdminWire.Status(
                 memberId, "", "", "", "", ready, applied, applied, 0, clusterId, "", "", "", "", none, level, version,
-                placement);
+                placement, excluded);
     }
 
     /** The answer of the member with this id. */

@@ -16,6 +16,11 @@ class ScheduleStatusesTest {
         assertThat(statusWithBackup("")).doesNotContain("nightly-1");
     }
 
+    @Test
+    void invalidScheduleStalls() {
+        assertThat(statusWithBackup("1Gi")).contains("type=Stalled", "edit paxoskvbackupschedule");
+    }
+
     private static String statusWithBackup(String memory) {
         PaxosKVBackup backup = new KubernetesSerialization().unmarshal("""
                 {"metadata": {"name": "nightly-1"}, "spec": {"resources": {"limits": {"memory": "%s"}}}}

@@ -72,9 +72,23 @@ class MemberPodTest {
         PodSecurityContext given =
                 pod("podTemplate: {securityContext: {runAsUser: 2000}}", PLAIN).getSecurityContext();
         assertThat(given.getRunAsUser()).isEqualTo(2000);
-        assertThat(given.getFsGroup()).isNull();
+        assertThat(given.getRunAsGroup()).isNull();
+        assertThat(given.getFsGroup()).isEqualTo(10_001);
         assertThat(given.getRunAsNonRoot()).isTrue();
         assertThat(given.getSeccompProfile().getType()).isEqualTo("RuntimeDefault");
+    }
+
+    @Test
+    void omittedFieldsOfSecurityContextKeepTheirDefaults() {
+        for (PodDefaults defaults : List.of(PLAIN, new PodDefaults("example.org/paxoskv", true))) {
+            assertThat(pod("podTemplate: {securityContext: {seccompProfile: {type: RuntimeDefault}}}", defaults)
+                            .getSecurityContext())
+                    .isEqualTo(pod("", defaults).getSecurityContext());
+            assertThat(pod("podTemplate: {securityContext: {fsGroup: 7}}", defaults)
+                            .getSecurityContext()
+                            .getFsGroup())
+                    .isEqualTo(7);
+        }
     }
 
     /** A pod that is restored into another namespace must not pass for its original. */

@@ -2,15 +2,23 @@ package dev.paxoskv.operator.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.internal.wire.CommandWire;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.operator.admin.Answers;
+import dev.paxoskv.operator.plan.Exclusion;
 import dev.paxoskv.operator.plan.Membership;
 import dev.paxoskv.operator.plan.Membership.Member;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which members the planner sees as caught up. */
 class NodeViewsTest {
@@ -49,5 +57,23 @@ class NodeViewsTest {
                         .members())
                 .noneMatch(Member::caughtUp)
                 .noneMatch(Member::leader);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "excluded, files_missing, FILES_MISSING",
+        "excluded, wiped,",
+        "detail, the data directory of member a was rolled back: it lacks data, ROLLED_BACK",
+        "detail, the data directory of member b was rolled back: it lacks data,",
+        "detail, the data of member a differs from that of member b, DIVERGED",
+        "detail, the data of member b differs from that of member a,",
+        "detail, this node belongs to a second cluster, SECOND_CLUSTER",
+        "detail, member a has the peer address demo-0:3000, OTHER_ADDRESS"
+    })
+    void readsWhyANodeIsOut(String field, String value, @Nullable Exclusion cause) {
+        String json = Serialization.asJson(Map.of("member_id", "a", field, value));
+        assertThat(NodeViews.exclusion(
+                        CommandWire.parse(json, AdminWire.Status.class).orElseThrow()))
+                .isEqualTo(cause);
     }
 }

@@ -43,7 +43,7 @@ class PlannerTest {
     private static NodeReport disconnected(PodView pod) {
         NodeReport report = Objects.requireNonNull(pod.report());
         return new NodeReport(
-                report.memberId(), report.clusterId(), false, report.appliedSlot(), report.knownOrdinals());
+                report.memberId(), report.clusterId(), false, report.appliedSlot(), report.knownOrdinals(), null);
     }
 
     /** The member does not work because of its template. So no other member can restart before it. */

@@ -206,7 +206,8 @@ final class SimWorld {
                         true,
                         set.storage,
                         set.storageClass,
-                        set.tls);
+                        set.tls,
+                        null);
     }
 
     List<ClaimView> claimViews() {
@@ -225,7 +226,8 @@ final class SimWorld {
                         claim.clusterId,
                         claim.podUid,
                         claim.restoration,
-                        claim.origin))
+                        claim.origin,
+                        null))
                 .toList();
     }
 
@@ -275,7 +277,7 @@ final class SimWorld {
                 : cluster.members.values().stream()
                         .map(member -> member.ordinal)
                         .toList();
-        return new NodeReport(disk.memberId, disk.clusterId, takesPart(pod), disk.durable, known);
+        return new NodeReport(disk.memberId, disk.clusterId, takesPart(pod), disk.durable, known, null);
     }
 
     @Nullable Membership membershipView() {

@@ -127,7 +127,24 @@ final class MockApiServer extends KubernetesCrudDispatcher {
         if (path.endsWith("/selfsubjectrulesreviews")) {
             return new MockResponse().setResponseCode(201).setBody(Permissions.reviewOfLeaseRole());
         }
+        if (path.contains("/events?") && path.contains("involvedObject.uid")) {
+            return eventsOfObject(path);
+        }
         return path.endsWith("/eviction") ? evict(path) : super.dispatch(request);
+    }
+
+    /** The original mock does not know this field selector. */
+    private MockResponse eventsOfObject(String path) {
+        String uid = path.replaceFirst(".*involvedObject.uid(?:=|%3D)([^&]+).*", "$1");
+        try {
+            ObjectNode list = (ObjectNode) JSON.readTree(
+                    handleGet(path.substring(0, path.indexOf('?'))).getBody().readUtf8());
+            var _ = list.withArrayProperty("items")
+                    .removeIf(event -> !event.at("/involvedObject/uid").asText().equals(uid));
+            return new MockResponse().setResponseCode(200).setBody(list.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private MockResponse evict(String path) {

@@ -199,6 +199,14 @@ final class OperatorHarness<N extends NodeRuntime> implements AutoCloseable {
                 .isEmpty();
     }
 
+    boolean hasMetricOf(String condition) {
+        return operator.meters
+                        .find("paxoskv.operator.cluster.condition")
+                        .tag("condition", condition)
+                        .gauge()
+                != null;
+    }
+
     /** The time of the latest scheduled backup in the metrics, in seconds since 1970. */
     OptionalDouble lastScheduledBackup() {
         return operator.meters.find("paxoskv.operator.schedule.last.success.timestamp").gauges().stream()

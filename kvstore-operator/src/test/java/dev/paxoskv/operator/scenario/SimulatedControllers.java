@@ -39,6 +39,9 @@ final class SimulatedControllers {
     private final String namespace;
     private final SimulatedKubelet kubelet;
 
+    /** Whether new pods are rejected, as by a quota. */
+    boolean rejectsPods;
+
     SimulatedControllers(KubernetesClient client, String namespace, SimulatedKubelet kubelet) {
         this.client = client;
         this.namespace = namespace;
@@ -71,7 +74,9 @@ final class SimulatedControllers {
         int end = first + replicas;
         for (int ordinal = first; ordinal < end; ordinal++) {
             String name = cluster + "-" + ordinal;
-            if (pods.stream().noneMatch(pod -> pod.getMetadata().getName().equals(name))) {
+            if (!rejectsPods
+                    && pods.stream()
+                            .noneMatch(pod -> pod.getMetadata().getName().equals(name))) {
                 createClaim(set, name);
                 createPod(set, name, revision);
             }

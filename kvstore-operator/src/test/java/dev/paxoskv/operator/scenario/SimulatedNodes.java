@@ -71,6 +71,9 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     /** Whether the cluster has users, so that it rejects requests without a login. */
     volatile boolean authenticates;
 
+    /** Why members are out, by their ids. */
+    final Map<String, String> excluded = new ConcurrentHashMap<>();
+
     private int started;
     private @Nullable SimPaxos cluster;
     int formed;
@@ -98,6 +101,10 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
         stages.put(host, TlsStage.of(pod.getMetadata().getAnnotations().get("paxoskv.dev/tls")));
         versions.put(disk, image.substring(image.indexOf(':') + 1));
         return host;
+    }
+
+    private @Nullable String exclusionOf(Disk disk) {
+        return cluster != null && cluster.removed.contains(disk.memberId) ? "removed" : excluded.get(disk.memberId);
     }
 
     private boolean answers(NodeAddress address) {
@@ -183,6 +190,7 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
         if (cluster != null) {
             cluster.running.clear();
             cluster.running.addAll(running.values());
+            cluster.running.removeIf(disk -> excluded.containsKey(disk.memberId));
             cluster.tick(false);
         }
     }
@@ -291,7 +299,8 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
                                 disk.durable,
                                 Objects.requireNonNullElse(versions.get(disk), ""),
                                 11,
-                                knowsPlacements ? placements.getOrDefault(address.host(), Placed.NOWHERE) : null));
+                                knowsPlacements ? placements.getOrDefault(address.host(), Placed.NOWHERE) : null,
+                                exclusionOf(disk)));
             }
         }
         return statuses;

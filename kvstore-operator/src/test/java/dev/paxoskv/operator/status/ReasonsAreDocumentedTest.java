@@ -73,6 +73,8 @@ class ReasonsAreDocumentedTest {
     private static Set<String> reasons() throws IOException {
         Set<String> reasons = new TreeSet<>(words(WORD, "status/Conditions.java"));
         reasons.add(Unreadable.REASON);
+        reasons.addAll(words(WORD, "status/Stalls.java"));
+        reasons.addAll(words(WORD, "status/ExcludedMembers.java"));
         reasons.addAll(words(WORD, "status/Sentences.java"));
         reasons.addAll(words(WORD, "status/PlacementConditions.java"));
         Stream.of(Verification.Reason.values()).forEach(reason -> reasons.add(reason.name()));

@@ -16,6 +16,7 @@ import dev.paxoskv.operator.plan.ClaimClass;
 import dev.paxoskv.operator.plan.ClaimSize;
 import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.ClusterObservation;
+import dev.paxoskv.operator.plan.Exclusion;
 import dev.paxoskv.operator.plan.Membership;
 import dev.paxoskv.operator.plan.Memory;
 import dev.paxoskv.operator.plan.NodeReport;
@@ -29,6 +30,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -56,6 +58,9 @@ final class Sample {
     UserKeeper.Result users = new UserKeeper.Result.Unwanted();
     ClaimClass storageClass = new ClaimClass("fast", "fast");
     Setbacks setbacks = Setbacks.NONE;
+    StalledCondition stalled = new StalledCondition();
+    long generation = 1;
+    private PaxosKVClusterStatus status = PaxosKVClusterStatus.NONE;
     boolean quorum = true;
     boolean hasRun = true;
 
@@ -66,10 +71,28 @@ final class Sample {
     }
 
     void ready(int ordinal, String uid) {
-        NodeReport report = new NodeReport("m" + ordinal, CLUSTER_ID, true, 1, List.of());
+        NodeReport report = new NodeReport("m" + ordinal, CLUSTER_ID, true, 1, List.of(), null);
         pods.put(
                 ordinal,
                 new PodView(ordinal, uid, true, false, false, false, false, false, TlsStage.OFF, null, report));
+    }
+
+    void out(int ordinal, Exclusion cause, State state) {
+        NodeReport report = new NodeReport("m" + ordinal, CLUSTER_ID, false, 1, List.of(), cause);
+        pods.put(
+                ordinal,
+                new PodView(
+                        ordinal,
+                        "old",
+                        false,
+                        state == State.STUCK,
+                        false,
+                        false,
+                        false,
+                        false,
+                        TlsStage.OFF,
+                        null,
+                        report));
     }
 
     /** The states of a pod that is not ready. */
@@ -91,6 +114,10 @@ final class Sample {
 
     /** Returns the condition of a type after a reconciliation with an action. */
     Condition after(Action action, Outcome result, String type) {
+        return find(action, result, type).orElseThrow();
+    }
+
+    Optional<Condition> find(Action action, Outcome result, String type) {
         SpecReading spec = SpecReading.of(cluster, null, setbacks, TlsStage.OFF, now);
         ClusterObservation seen = new ClusterObservation(
                 spec.intent(),
@@ -120,11 +147,11 @@ final class Sample {
                 null,
                 null,
                 null);
-        return new Conditions(found, PaxosKVClusterStatus.NONE, 1L, now)
-                .build().stream()
-                        .filter(condition -> condition.getType().equals(type))
-                        .findFirst()
-                        .orElseThrow();
+        List<Condition> all = stalled.addTo(new Conditions(found, status, generation, now).build(), found, status, now);
+        status = Serialization.unmarshal(Serialization.asJson(Map.of("conditions", all)), PaxosKVClusterStatus.class);
+        return all.stream()
+                .filter(condition -> condition.getType().equals(type))
+                .findFirst();
     }
 
     private ClaimView claim(int ordinal) {
@@ -141,7 +168,8 @@ final class Sample {
                 null,
                 null,
                 ClaimView.Restoration.NONE,
-                ClaimView.Origin.UNRECORDED);
+                ClaimView.Origin.UNRECORDED,
+                null);
     }
 
     private Membership membership() {

@@ -38,6 +38,11 @@ public final class OtherIssuer {
         authority = Authority.create(name, now);
     }
 
+    /** Creates a CA that expires after this time. */
+    public OtherIssuer(String name, Duration left) {
+        authority = Authority.create(name, now.plus(left).minus(Duration.ofDays(3650)));
+    }
+
     /**
      * Issues a certificate that is valid from an hour ago until tomorrow.
      *

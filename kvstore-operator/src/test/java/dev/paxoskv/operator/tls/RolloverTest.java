@@ -84,4 +84,17 @@ class RolloverTest {
         Rollover next = new Rollover(old, Instant.EPOCH).towards(renewed, DAY, late);
         assertThat(next.credentials().certificate()).isEqualTo(renewed.certificate());
     }
+
+    /** Clients in Java accept an expired CA, so they must still get renewals from it. */
+    @Test
+    void expiredAuthorityReplacesOnlyAnExpiredOne() throws UnusableException {
+        Authority expired = new OtherIssuer("old", DAY.negated()).authority;
+        Credentials renewed = issue(expired);
+        assertThatThrownBy(() -> new Rollover(issue(first), Instant.EPOCH).towards(renewed, DAY, now))
+                .hasMessageContainingAll("CN=old", "expired at");
+        assertThat(new Rollover(issue(expired), Instant.EPOCH)
+                        .towards(renewed, DAY, now)
+                        .credentials())
+                .isEqualTo(renewed);
+    }
 }

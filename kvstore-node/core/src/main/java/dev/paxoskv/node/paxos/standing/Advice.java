@@ -15,6 +15,9 @@ public final class Advice {
             " To keep this node's cluster instead, stop the nodes of the other one for good,"
                     + " stop this node, and run 'paxoskv readmit --force' on its directory";
 
+    private static final String UNDER_OPERATOR =
+            ". Under the Kubernetes operator, do what 'kubectl describe pkv' says instead";
+
     private Advice() {}
 
     /** Says why a member stays out, in the same words on both sides. */
@@ -23,8 +26,8 @@ public final class Advice {
                 + " was rolled back: it lacks data that the member had on disk, so it must not vote. Start the node with"
                 + " its newest directory. If that is lost, or the node has served on this one, " + replace(member)
                 + ". After all disks were restored from snapshots, that is the newest one: 'paxoskv recover --data-dir DIR"
-                + " --keep-members' shows its log index and the option to add, and the others then join it by themselves."
-                + " Under the Kubernetes operator, set spec.recovery instead";
+                + " --keep-members' shows its log index and the option to add, and the others then join it by themselves"
+                + UNDER_OPERATOR;
     }
 
     /** Names the whole command for a cluster that rollbacks have left without a quorum. */
@@ -44,7 +47,7 @@ public final class Advice {
                 + " this node as the endpoint. If the files were only moved, move them back and restart the node."
                 + " Otherwise, if the other members serve, run 'paxoskv member remove " + member + "', stop the node, "
                 + REJOIN
-                + ". If a majority has lost its files, restore the snapshot with the highest revision";
+                + ". If a majority has lost its files, restore the snapshot with the highest revision" + UNDER_OPERATOR;
     }
 
     /** Tells the other members why a replaced one rejects them. */
@@ -69,19 +72,19 @@ public final class Advice {
     static String unconfirmed(MemberId member, Collection<MemberId> others, long slot) {
         return difference(member, others) + ". No majority has confirmed this node's data at log index " + slot
                 + ". It may be right, so start all members. Only if others then serve and this node"
-                + " stays out, " + replace(member);
+                + " stays out, " + replace(member) + UNDER_OPERATOR;
     }
 
     /** Says why a member with wrong keys or values stays out, in the same words on both sides. */
     public static String wrongContent(MemberId member, long revision) {
         return "the data of member " + member + " differs from that of a majority at revision " + revision
                 + ". Check the memory and the disk of its machine, and restart the node, which then reads its data again."
-                + " If it stays out, " + replace(member);
+                + " If it stays out, " + replace(member) + UNDER_OPERATOR;
     }
 
     static String outvoted(MemberId member, Collection<MemberId> others, long slot) {
         return difference(member, others) + ". A majority contradicts this node's data at log index " + slot
-                + ". If this node stays out, " + replace(member);
+                + ". If this node stays out, " + replace(member) + UNDER_OPERATOR;
     }
 
     static String founded(String address, ClusterId cluster, Member lost) {

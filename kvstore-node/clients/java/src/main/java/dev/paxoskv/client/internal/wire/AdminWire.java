@@ -35,7 +35,8 @@ public final class AdminWire {
             @JsonUnwrapped MemberList configuration,
             int featureLevel,
             String version,
-            @Nullable Placed placement) {}
+            @Nullable Placed placement,
+            @Nullable String excluded) {}
 
     /** A missing field keeps its value. With an id, only that member accepts the request. */
     public record Place(

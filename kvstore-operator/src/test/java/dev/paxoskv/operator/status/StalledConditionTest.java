@@ -1,0 +1,110 @@
+package dev.paxoskv.operator.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.operator.act.Outcome;
+import dev.paxoskv.operator.plan.Action;
+import dev.paxoskv.operator.plan.Action.Why;
+import dev.paxoskv.operator.plan.Exclusion;
+import dev.paxoskv.operator.status.Sample.State;
+import dev.paxoskv.operator.users.UserKeeper;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests when the status says that only the user can continue, and with which command. */
+class StalledConditionTest {
+    private static final Action WAIT = new Action.Wait(Why.STARTING, "waiting");
+    private final Sample sample = new Sample(3);
+
+    private String stalled(Action action) {
+        return sample.find(action, Outcome.NOTHING, "Stalled")
+                .map(found -> found.getReason() + ": " + found.getMessage())
+                .orElse("");
+    }
+
+    private String afterMinutes(int minutes, Action action) {
+        String _ = stalled(action);
+        sample.now = sample.now.plus(Duration.ofMinutes(minutes));
+        return stalled(action);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyStopStallsAtOnceWithACommand(Action.Trouble trouble) {
+        assertThat(stalled(new Action.Stop(trouble, "why")))
+                .startsWith(Conditions.reason(trouble) + ": why. Run: kubectl -n shop ");
+        assertThat(stalled(new Action.Idle())).isEmpty();
+    }
+
+    @Test
+    void podsOfAnEarlierClusterHaveTimeToStop() {
+        sample.notReady(0, "old", State.STOPPING, null);
+        Action stop = new Action.Stop(Action.Trouble.RESTORE_REJECTED, "why");
+        assertThat(stalled(stop)).isEmpty();
+        assertThat(afterMinutes(11, stop)).startsWith("RestoreRejected");
+    }
+
+    @Test
+    void problemMustLastWithoutABreakAndWithTheSameSpec() {
+        sample.notReady(2, "old", State.STUCK, "CrashLoopBackOff");
+        assertThat(afterMinutes(9, WAIT)).isEmpty();
+        sample.ready(2, "old");
+        assertThat(stalled(WAIT)).isEmpty();
+        sample.notReady(2, "old", State.STUCK, "CrashLoopBackOff");
+        assertThat(afterMinutes(9, WAIT)).isEmpty();
+        assertThat(afterMinutes(2, WAIT))
+                .startsWith("MemberDown")
+                .contains("CrashLoopBackOff", "kubectl -n shop describe pods");
+        sample.stalled = new StalledCondition();
+        assertThat(stalled(WAIT)).as("after a restart of the operator").startsWith("MemberDown");
+        sample.generation++;
+        assertThat(stalled(WAIT)).isEmpty();
+    }
+
+    @Test
+    void longRecoveryStallsOnlyIfItsPodDoesNotStart() {
+        Action recovering = new Action.Wait(Why.RECOVERING, "working");
+        sample.quorum = false;
+        sample.pods.clear();
+        assertThat(afterMinutes(60, recovering)).isEmpty();
+        sample.notReady(1, "new", State.STUCK, null);
+        assertThat(afterMinutes(11, recovering)).endsWith("kubectl -n shop describe pod demo-1");
+    }
+
+    @Test
+    void passwordHasTimeToArrive() {
+        sample.users = new UserKeeper.Result.Failed("a Secret is missing");
+        assertThat(afterMinutes(9, new Action.Idle())).isEmpty();
+        assertThat(afterMinutes(2, new Action.Idle())).startsWith("UsersNotApplied: a Secret is missing");
+    }
+
+    @Test
+    void remedyForAMemberThatIsOutDependsOnTheQuorum() {
+        sample.out(2, Exclusion.ROLLED_BACK, State.YOUNG);
+        assertThat(stalled(WAIT))
+                .startsWith("MemberExcluded: demo-2 is out as rolled_back")
+                .containsSubsequence("Retain", "&& kubectl -n shop delete pvc data-demo-2");
+        sample.quorum = false;
+        assertThat(stalled(WAIT)).endsWith("""
+    kubectl -n shop patch paxoskvcluster demo --type=merge -p '{"spec":{"recovery":{"acknowledgeDataLoss":"c1",\
+    "configEpoch":"1","requestedAt":"'$(date -u +%FT%TZ)'"}}}'\
+    """);
+        sample.out(1, Exclusion.DIVERGED, State.YOUNG);
+        assertThat(stalled(WAIT)).contains("\"survivor\":\"POD\"");
+        sample.out(0, Exclusion.FILES_MISSING, State.YOUNG);
+        assertThat(stalled(WAIT)).contains("exec demo-0", "--rescue").doesNotContain("acknowledgeDataLoss");
+    }
+
+    @Test
+    void restartedPodHasTimeToBeFoundAtItsAddress() {
+        Condition _ = sample.after(
+                new Action.RestartPod(2, "older", true, ""), new Outcome(Outcome.Result.DONE, "", null), "Degraded");
+        sample.out(2, Exclusion.OTHER_ADDRESS, State.YOUNG);
+        assertThat(sample.after(WAIT, Outcome.NOTHING, "Degraded").getReason()).isEqualTo("AsExpected");
+        sample.out(2, Exclusion.OTHER_ADDRESS, State.STUCK);
+        assertThat(afterMinutes(11, WAIT)).contains("other_address", "logs demo-2");
+    }
+}
