@@ -56,7 +56,7 @@ add_machine() {
   start_node "$1"
   make_pause "$1"
   for name in $(kubeadm config images list --kubernetes-version "$version"); do
-    path=$(type -P "$(basename "${name%:*}")") || path=/bin/true
+    path=$(type -P "$(basename "${name%:*}")") || path=$run/pause
     script_image "$name" "$(realpath "$path")" "$1"
   done
   script_image "$image" "$run/bin/paxoskv etcd" "$1"
