@@ -74,6 +74,9 @@ public final class MemberSwitchoverCommand extends ClientCommand {
                     .value();
             Switchover plan = new Switchover(before, status, zones);
             List<Step> steps = plan.steps(force);
+            if (!force && plan.losesTolerance()) {
+                console.err().println("warning: the voters of " + plan.site() + " are too few to tolerate a failure");
+            }
             report(plan, steps, dryRun ? before.epoch() : take(cluster, before, steps));
         }
         return ExitCode.OK;

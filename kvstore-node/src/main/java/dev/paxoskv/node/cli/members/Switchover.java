@@ -94,6 +94,11 @@ final class Switchover {
         return steps;
     }
 
+    /** Whether the voters tolerate a failure before the steps, but not after them. */
+    boolean losesTolerance() {
+        return voters().size() < TOLERANT_SIZE && members(ClusterInfo::isVoter).size() >= TOLERANT_SIZE;
+    }
+
     /** A misspelled zone among several would leave its members out unnoticed. */
     private void requireMembers(String zone) {
         if (members(member -> placement(member).zone().equals(zone)).isEmpty()) {

@@ -120,6 +120,16 @@ class SwitchoverTest {
         assertThat(run.exitCode()).isEqualTo(exitCode);
     }
 
+    @ParameterizedTest
+    @CsvSource({"W W E, true", "W W w E, false", "E w, false"})
+    void warnsIfTheVotersStopToleratingAFailure(String members, boolean warns) {
+        cluster(members, 15, 5);
+        CommandLineRun run = switchover(" --dry-run");
+
+        assertThat(run.exitCode()).as(run.errors()).isZero();
+        assertThat(run.errors().contains("too few to tolerate")).isEqualTo(warns);
+    }
+
     @Test
     void stopsAtTheChangeOfAnotherAdministrator() {
         String promote = "POST /api/v1/cluster/members/3/promote";
