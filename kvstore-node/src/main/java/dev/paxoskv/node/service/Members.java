@@ -7,6 +7,7 @@ import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.service.members.MemberDetails;
 import dev.paxoskv.node.service.members.Membership;
+import dev.paxoskv.node.statemachine.FollowState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -41,6 +42,19 @@ public final class Members {
     public CompletableFuture<ClusterView> view(RequestContext request, boolean confirmed) {
         access.rights(request).requireLogin();
         return confirmed ? membership.confirmed() : CompletableFuture.completedFuture(membership.view());
+    }
+
+    /**
+     * The same for clients that may replace their endpoints with the answer. While a cut-over moves them, a confirmed view waits
+     * like a write, because after an abort they would never find back to etcd.
+     */
+    public CompletableFuture<ClusterView> discover(RequestContext request, boolean confirmed) {
+        return view(request, confirmed).thenCompose(view -> {
+            FollowState state = access.follow();
+            return confirmed && !state.isLive() && state.finalRevision() != 0
+                    ? access.awaitLive(request).thenApply(_ -> view)
+                    : CompletableFuture.completedFuture(view);
+        });
     }
 
     /** Whether this node serves other machines without authentication. */

@@ -62,7 +62,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> observer) {
         lists.begin(observer)
                 .answer(
-                        context -> members.view(context, request.getLinearizable()),
+                        context -> members.discover(context, request.getLinearizable()),
                         view -> MemberListResponse.newBuilder()
                                 .setHeader(header(view))
                                 .addAllMembers(members(view))
