@@ -6,14 +6,20 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/** The gauges of a cluster that follows an etcd. All are 0 once the cut-over is complete, which ends their alerts. */
+/** The gauges of a move from or to etcd. Those of a following cluster are 0 once the cut-over is complete, which ends their alerts. */
 record FollowMetrics(MeterRegistry registry, ReplicatedStore store) {
     private static final double MILLIS = 1000;
 
     void register() {
-        Gauge.builder("paxoskv.follow.incomplete", () -> holdsLeases() ? 1 : 0)
+        Gauge.builder("paxoskv.fenced", () -> flag(view -> view.fence() != 0))
+                .description("1 while an administrator has fenced the cluster")
+                .register(registry);
+        Gauge.builder(
+                        "paxoskv.follow.incomplete",
+                        () -> flag(view -> view.follow().cutover().holdsLeases()))
                 .description("1 while the cluster is live, and holds the copied leases until etcd has stopped")
                 .register(registry);
         gauge("paxoskv.follow.active", "1 until the cluster has taken over from etcd", _ -> 1);
@@ -37,9 +43,9 @@ record FollowMetrics(MeterRegistry registry, ReplicatedStore store) {
                 state -> state.comparedMillis() / MILLIS);
     }
 
-    private boolean holdsLeases() {
+    private int flag(Predicate<ReadView> condition) {
         ReadView view = store.applied();
-        return view != null && view.follow().cutover().holdsLeases();
+        return view != null && condition.test(view) ? 1 : 0;
     }
 
     private void gauge(String name, String description, ToDoubleFunction<FollowState> value) {
