@@ -87,6 +87,9 @@ public record Cutover(NewStore cluster, OldStore etcd, Consumer<String> progress
             progress.accept("sealed the cluster for attempt " + stage.attempt());
         }
         Stage copied = stage.isCopied() ? resume(stage, steps, promotion) : copyOrAbort(stage, steps);
+        if (!stage.isCopied()) {
+            evidence.monitorFence(copied);
+        }
         try {
             steps.switchClients(copied);
         } catch (FollowException | StoreFailure failure) {

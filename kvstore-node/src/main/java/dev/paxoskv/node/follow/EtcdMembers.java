@@ -122,7 +122,9 @@ final class EtcdMembers implements AutoCloseable {
             return Optional.empty();
         }
         boolean listens = ports.contains(Port.OPEN) || listens(urls(member.getClientUrlsList()), timeout);
-        String text = listens ? "one of its ports accepts connections" : "its peer port is out of reach from here";
+        String text = listens
+                ? "it probably runs, because one of its ports accepts connections"
+                : "its peer port is out of reach from here";
         return Optional.of(new Doubt(member.getId(), listens, describe(member, text)));
     }
 

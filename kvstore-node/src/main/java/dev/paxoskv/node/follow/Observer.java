@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Gathers the evidence for a {@link Promotion} in the real stores. Used by one thread. */
 public final class Observer implements Promotion.Evidence, AutoCloseable {
@@ -40,6 +41,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
      *
      * @param clientAddresses empty for those that the cluster remembers
      * @param metrics empty for etcd's client addresses
+     * @param assumesFenced whether the fence counts as held if etcd stopped before this command saw it
      * @param allowsEarlyExpiry whether a cluster that cannot hold leases may be sealed
      */
     public record Settings(
@@ -47,6 +49,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
             StoreAccess clientAccess,
             List<URI> metrics,
             boolean assumesNoClients,
+            boolean assumesFenced,
             boolean allowsEarlyExpiry,
             Stop stop) {}
 
@@ -75,6 +78,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
     private List<Running> running = List.of();
     private Duration patience = LONGEST_TRY;
     private boolean isConnected;
+    private @Nullable FenceMonitor monitor;
 
     public Observer(Source source, Target target, Settings settings, StopSignal signal, Consumer<String> progress) {
         this.source = source;
@@ -228,6 +232,22 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
     }
 
     @Override
+    public void monitorFence(Stage copied) {
+        if (monitor == null && !running.isEmpty()) {
+            monitor = new FenceMonitor(
+                    running.stream().map(member -> source.at(member.store())).toList(), copied);
+        }
+    }
+
+    @Override
+    public Promotion.Fence fence() {
+        if (monitor == null) {
+            return settings.assumesFenced() ? Promotion.Fence.HELD : Promotion.Fence.UNKNOWN;
+        }
+        return monitor.isBroken() ? Promotion.Fence.BROKEN : Promotion.Fence.HELD;
+    }
+
+    @Override
     public List<String> clientsOfEtcd() {
         return settings.assumesNoClients() ? List.of() : metrics.clients(running, patience);
     }
@@ -288,9 +308,22 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
         }
     }
 
+    /** Fails if etcd serves again after a complete cut-over. Without a leader, it renews no lease. */
+    public void requireNoLeader() {
+        EtcdMembers.Found found = members.find(survey, LONGEST_TRY);
+        FollowException.refuse(
+                "etcd runs again, so a lock can have two owners. Stop it for good, or add --end-quorum",
+                found.running().stream()
+                        .filter(member -> member.status().getLeader() != 0)
+                        .map(Running::name)
+                        .toList());
+        found.doubts().stream()
+                .filter(doubt -> !settings.stop().covers(doubt))
+                .forEach(doubt -> warn("cannot observe etcd's " + doubt.text()));
+    }
+
     /** Saves a snapshot of etcd, and takes away its quorum for good. Fails unless it then has no leader. */
     public void endQuorum(Path snapshot) {
-
         new Retirement(source, () -> members.find(survey, LONGEST_TRY).running(), progress).run(snapshot);
     }
 
@@ -300,6 +333,9 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
 
     @Override
     public void close() {
+        if (monitor != null) {
+            monitor.close();
+        }
         metrics.close();
         members.close();
     }

@@ -98,7 +98,8 @@ public record Obstacles(Source source, Target target, RestClient client) {
         }
         if (live.holdsLeases()) {
             found.add(
-                    "the cut-over is not complete, so no copied lease expires. Stop etcd for good, and run 'paxoskv follow complete'");
+                    "the cut-over is not complete, so no copied lease expires."
+                            + " Unless a running command is completing it, stop etcd for good, and run 'paxoskv follow complete'");
         }
         return found;
     }

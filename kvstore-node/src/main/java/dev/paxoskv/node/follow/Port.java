@@ -8,7 +8,9 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** What an attempt to open a TCP connection shows. */
@@ -20,10 +22,30 @@ enum Port {
     SILENT;
 
     static Port at(URI address, Duration timeout) {
+        try {
+            return at(List.of(InetAddress.getAllByName(Endpoints.host(address))), Endpoints.port(address), timeout);
+        } catch (UnknownHostException _) {
+            return SILENT;
+        }
+    }
+
+    /** Tries all addresses of a name. Only those of the preferred IP version must refuse, because the other often has no route. */
+    static Port at(List<InetAddress> hosts, int port, Duration timeout) {
+        int preferred = hosts.getFirst().getAddress().length;
+        List<Port> all = Parallel.map(hosts.stream(), host -> {
+            Port found = connect(new InetSocketAddress(host, port), timeout);
+            return found == SILENT && host.getAddress().length != preferred ? CLOSED : found;
+        });
+        if (all.contains(OPEN)) {
+            return OPEN;
+        }
+        return all.contains(SILENT) ? SILENT : CLOSED;
+    }
+
+    private static Port connect(InetSocketAddress address, Duration timeout) {
         long start = System.nanoTime();
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(
-                    new InetSocketAddress(Endpoints.host(address), Endpoints.port(address)), (int) timeout.toMillis());
+            socket.connect(address, (int) timeout.toMillis());
             return OPEN;
         } catch (ConnectException failed) {
             // the system's own timeout has the same class and a translated text, but takes at least a second

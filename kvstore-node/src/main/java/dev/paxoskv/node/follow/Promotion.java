@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The steps of a cut-over that cannot be undone, each after its evidence. {@code src-docs/internals/follow.md} gives the reasons.
  *
  * <ol>
- *   <li>The cluster goes live if clients can reach it, and each member of etcd has stopped, or is fenced and has no clients.
+ *   <li>The cluster goes live if clients can reach it, and each member of etcd has stopped, or is fenced and has no clients. If all
+ *       have stopped, this command must have monitored the fence until then.
  *   <li>It lets copied leases expire once etcd has stopped, because a fenced etcd still renews them.
  * </ol>
  */
@@ -25,9 +26,20 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
             "The cluster stays sealed, so neither store accepts writes. Remove the cause, and repeat this"
                     + " command or run 'paxoskv follow promote'. Or move the clients back, and run 'paxoskv follow abort'";
     private static final String SILENT =
-            "silence proves neither that etcd is fenced nor that it has stopped. Check the options of"
+            "silence proves neither that etcd is fenced nor that it has stopped. Stop etcd, or check the options of"
                     + " --source. If you know that these members have stopped, add --assume-stopped,"
                     + " or --stopped-member if another program has their ports";
+    private static final String UNMONITORED =
+            "etcd stopped while this command did not monitor its fence, so it may have writes"
+                    + " that the cluster lacks. Start etcd again. Or add --assume-fenced if nobody has disarmed its alarm:"
+                    + " 'etcdutl snapshot status' of each member's database must show no revision above ";
+
+    /** What a command knows about the fence since it first confirmed it. */
+    public enum Fence {
+        UNKNOWN,
+        HELD,
+        BROKEN
+    }
 
     /**
      * The members of etcd that have not provably stopped.
@@ -44,6 +56,11 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
         void recordSurvey(Stage stage);
 
         Presence presence();
+
+        /** Keeps checking a fence that etcd has just confirmed, in the background. May be repeated. */
+        void monitorFence(Stage copied);
+
+        Fence fence();
 
         /** Describes the clients of the members that {@link #presence} has last found running. */
         List<String> clientsOfEtcd();
@@ -96,7 +113,12 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
     /** Returns false for a broken fence, and fails if evidence is missing. */
     private boolean verify(Stage copied) {
         try {
-            return evidence.eventually(() -> verifyOnce(copied));
+            return evidence.eventually(() -> verifyOnce(copied))
+                    && switch (evidence.fence()) {
+                        case HELD -> true;
+                        case BROKEN -> false;
+                        case UNKNOWN -> throw conflict(UNMONITORED + copied.finalRevision());
+                    };
         } catch (FollowException | StoreFailure failure) {
             throw with(failure, FINISH_OR_ABORT);
         }
@@ -106,13 +128,12 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
     private boolean verifyOnce(Stage copied) {
         Presence presence = evidence.presence();
         Cutover.OldStore etcd = presence.etcd();
-        if (etcd != null && !etcd.isFenced(copied)) {
+        if (isBroken(etcd, copied)) {
             return false;
         }
         refuse(SILENT, presence.silent());
         evidence.requireClientAddress();
         if (etcd == null) {
-            progress.accept("etcd has stopped, so it cannot tell whether its fence has held since the last check");
             return true;
         }
         evidence.recheck();
@@ -122,12 +143,22 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
         return etcd.isFenced(copied);
     }
 
+    private boolean isBroken(Cutover.@Nullable OldStore etcd, Stage copied) {
+        if (evidence.fence() == Fence.BROKEN || (etcd != null && !etcd.isFenced(copied))) {
+            return true;
+        }
+        if (etcd != null) {
+            evidence.monitorFence(copied);
+        }
+        return false;
+    }
+
     /** Returns whether etcd answers, and has its fence. Fails if the fence is known to be broken. */
     boolean confirmsFence(Stage copied) {
         try {
             if (!copied.disarmed()) {
                 Cutover.OldStore etcd = evidence.presence().etcd();
-                if (etcd == null || etcd.isFenced(copied)) {
+                if (!isBroken(etcd, copied)) {
                     return etcd != null;
                 }
             }
@@ -155,6 +186,8 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
     public Stage complete(Stage live) {
         requireLive(live);
         evidence.continuously(() -> requireStopped(live));
+        progress.accept("warning: if etcd starts again, it renews its old leases, and a lock can have two owners."
+                + " Disable its service, and replace the directory 'member' in its data with a plain file");
         return release(live);
     }
 

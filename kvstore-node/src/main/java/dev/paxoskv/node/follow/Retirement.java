@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -69,7 +70,8 @@ record Retirement(Source source, Supplier<List<Running>> running, Consumer<Strin
                 .filter(member -> member.status().getLeader() == member.id())
                 .findFirst()
                 .orElseThrow(() -> FollowException.conflict(
-                        "no leader of etcd answers. Check --source, or stop etcd and leave out --end-quorum"));
+                        "no leader of etcd answers. Give --source addresses that are not redirected,"
+                                + " or stop etcd and leave out --end-quorum"));
     }
 
     /** Whether a member has nobody left but the voter that cannot start. It can tell that without a leader. */
@@ -105,30 +107,46 @@ record Retirement(Source source, Supplier<List<Running>> running, Consumer<Strin
         }
     }
 
-    /** Returns when the file is on disk, and its checksum is right. */
-    private static void save(Running member, Path snapshot) {
-        try {
-            try (FileChannel file = PrivateFiles.open(
-                            snapshot, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
-                    FileChannel directory =
-                            FileChannel.open(snapshot.toAbsolutePath().resolveSibling("."));
-                    InputStream download = member.store().members().getFirst().downloadSnapshot()) {
-                download.transferTo(Channels.newOutputStream(file));
-                file.force(true);
-                directory.force(true);
+    /** Returns when the file is on disk, and its checksum is right. It may be that of an interrupted run. */
+    private void save(Running member, Path snapshot) {
+        try (FileChannel directory = FileChannel.open(snapshot.toAbsolutePath().resolveSibling("."))) {
+            if (!Files.exists(snapshot)) {
+                download(member, snapshot);
+            } else if (!isCurrent(snapshot, member)) {
+                throw new IOException("it exists, and is no snapshot of the fenced etcd at its last revision");
             }
-            try (EtcdSnapshot saved = EtcdSnapshot.open(snapshot)) {
-                if (saved.lacksChecksum()) {
-                    throw new IOException("it ends before its checksum");
-                }
-            } catch (SnapshotException damaged) {
-                throw new IOException(damaged.getMessage(), damaged);
-            }
-        } catch (IOException failed) {
+            directory.force(true);
+        } catch (IOException | SnapshotException failed) {
             throw new FollowException(
                     Kind.FAILED,
-                    "cannot save a snapshot in the new file " + snapshot + ": " + Causes.of(failed)
-                            + ". This run has changed nothing in etcd; repeat it with another file");
+                    "cannot save a snapshot in " + snapshot + ": "
+                            + (failed instanceof IOException io ? Causes.of(io) : failed.getMessage())
+                            + ". This run has changed nothing in etcd");
         }
+    }
+
+    private boolean isCurrent(Path snapshot, Running member) throws IOException {
+        try (EtcdSnapshot saved = EtcdSnapshot.open(snapshot)) {
+            return !saved.lacksChecksum()
+                    && saved.alarms().stream().anyMatch(alarm -> source.isFenceId(alarm.member()))
+                    && saved.check().revision() == member.status().getHeader().getRevision();
+        }
+    }
+
+    private static void download(Running member, Path snapshot) throws IOException {
+        Path part = Path.of(snapshot + ".part");
+        Files.deleteIfExists(part);
+        try (FileChannel file =
+                        PrivateFiles.open(part, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
+                InputStream download = member.store().members().getFirst().downloadSnapshot()) {
+            download.transferTo(Channels.newOutputStream(file));
+            file.force(true);
+        }
+        try (EtcdSnapshot saved = EtcdSnapshot.open(part)) {
+            if (saved.lacksChecksum()) {
+                throw new IOException("it ends before its checksum");
+            }
+        }
+        Files.move(part, snapshot);
     }
 }

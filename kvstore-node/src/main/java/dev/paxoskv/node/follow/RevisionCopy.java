@@ -62,6 +62,11 @@ public final class RevisionCopy implements AutoCloseable {
         users = new UserCopy(source, target, snapshots, log);
     }
 
+    /** Makes the copy fail where it would otherwise watch a long backlog. */
+    public void requireSnapshots() {
+        history.requireSnapshots();
+    }
+
     /** Copies all that etcd had committed at the time of the call, and returns the revision that it had then. */
     long catchUp(Stage stage) {
         FollowStatus status = target.usableStatus();

@@ -95,20 +95,35 @@ public final class Source implements Cutover.OldStore {
         if (leaders.isEmpty() || others.isEmpty()) {
             throw FollowException.conflict(problem);
         }
-        var request =
-                MoveLeaderRequest.newBuilder().setTargetID(others.getFirst()).build();
-        leaders.getFirst().call(MaintenanceGrpc.getMoveLeaderMethod(), request, BRIEFLY);
+        long term = store.header().getRaftTerm();
+        problem = "its leader has stayed the same";
+        for (long other : others) {
+            try {
+                var request = MoveLeaderRequest.newBuilder().setTargetID(other).build();
+                leaders.getFirst().call(MaintenanceGrpc.getMoveLeaderMethod(), request, BRIEFLY);
+            } catch (StoreFailure failure) {
+                problem = failure.getMessage();
+            }
+            // the answer to the move may be lost, and any other election renews the leases too
+            if (store.header().getRaftTerm() > term) {
+                return;
+            }
+        }
+        throw FollowException.conflict(problem);
     }
 
     /** Fails if an answer is from another cluster. */
     void identify(StoreMember member, ResponseHeader header) {
         if (header.getClusterId() != clusterId) {
+            String advice = header.getClusterId() == followerId
+                    ? "The address leads to PaxosKV. Correct --source, or start etcd and undo the switch"
+                    : "Correct --source. If etcd was rebuilt, restore a new snapshot with --follow";
             throw new FollowException(
                     Kind.FAILED,
                     member.address() + " belongs to the cluster "
                             + Long.toHexString(header.getClusterId()) + ", but the followed etcd is "
                             + Long.toHexString(clusterId)
-                            + ". Correct --source. If etcd was rebuilt, restore a new snapshot with --follow");
+                            + ". " + advice);
         }
     }
 
@@ -180,7 +195,17 @@ public final class Source implements Cutover.OldStore {
     }
 
     boolean isFence(AlarmMember alarm) {
-        return alarm.getAlarm() == AlarmType.CORRUPT && (alarm.getMemberID() & ~ATTEMPT_BITS) == fenceBase;
+        return alarm.getAlarm() == AlarmType.CORRUPT && isFenceId(alarm.getMemberID());
+    }
+
+    boolean isFenceId(long member) {
+        return (member & ~ATTEMPT_BITS) == fenceBase;
+    }
+
+    /** A status lists the alarms as texts, with decimal member ids. */
+    boolean showsFence(StatusResponse status, long attempt) {
+        String id = Long.toUnsignedString(fenceBase | attempt);
+        return status.getErrorsList().stream().anyMatch(error -> error.contains(id));
     }
 
     @Override

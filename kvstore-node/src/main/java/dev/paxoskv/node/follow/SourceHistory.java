@@ -1,6 +1,7 @@
 package dev.paxoskv.node.follow;
 
 import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.etcdclient.WatchConnection;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import io.netty.channel.EventLoopGroup;
@@ -35,6 +36,7 @@ final class SourceHistory implements AutoCloseable {
     private @Nullable SnapshotFeed backlog;
     private @Nullable RevisionFeed watch;
     private boolean hasHungUp;
+    private boolean requiresSnapshots;
     private final List<StoreFailure> brokenDownloads = new ArrayList<>();
 
     SourceHistory(
@@ -44,6 +46,10 @@ final class SourceHistory implements AutoCloseable {
         this.silence = silence;
         this.workDirectory = workDirectory;
         this.log = log;
+    }
+
+    void requireSnapshots() {
+        requiresSnapshots = true;
     }
 
     boolean isOpen() {
@@ -76,8 +82,12 @@ final class SourceHistory implements AutoCloseable {
                 brokenDownloads.add(broken);
                 throw broken;
             }
-            log.accept("warning: " + SourceSnapshots.failure(e).getMessage()
-                    + ". Watching the backlog instead, which delays etcd's writes");
+            if (requiresSnapshots) {
+                throw SourceSnapshots.failure(e);
+            }
+            log.accept(
+                    "warning: " + SourceSnapshots.failure(e).getMessage()
+                            + ". Watching the backlog instead, which delays etcd's writes. --require-snapshots ends a follower instead");
             return false;
         }
     }
@@ -91,8 +101,18 @@ final class SourceHistory implements AutoCloseable {
 
     /** Ends a watch whose bytes have found no room, before etcd would serve it from its history. What has arrived stays. */
     void limitBacklog(long revisions) {
-        if (watch != null && revisions > LONGEST_WATCHED && watch.hangUpIfOverflowed()) {
+        if (watch == null || revisions <= LONGEST_WATCHED) {
+            return;
+        }
+        if (watch.hangUpIfOverflowed()) {
             hasHungUp = true;
+        } else if (requiresSnapshots) {
+            try {
+                WatchConnection.checkWorkDirectory(workDirectory);
+            } catch (IOException e) {
+                disconnect();
+                throw SourceSnapshots.failure(e);
+            }
         }
     }
 

@@ -163,7 +163,7 @@ class CutoverClientsIT {
 
             killAfter("redirected", move.start(cutover(move, REDIRECT + "; echo 0s redirected; " + UNTIL_KILLED)));
             for (String step : List.of("switched", "verified", "live")) {
-                killAfter(step, move.start(cutover(move, REDIRECT) + " --stopped-for 5m"));
+                killAfter(step, move.start(cutover(move, REDIRECT) + " --assume-fenced --stopped-for 5m"));
                 if (status(move).path("state").asText().equals("live")) {
                     break; // a signal can arrive a step late
                 }

@@ -228,6 +228,7 @@ class CutoverIT {
             Path snapshot = directory.resolve("last.db");
             assertThat(stores.expect(1, "complete", "--end-quorum=" + directory.resolve("etcd.db")))
                     .contains("changed nothing in etcd");
+            Files.writeString(directory.resolve("last.db.part"), "of an interrupted run");
             assertThat(stores.expect(0, "complete", "--end-quorum=" + snapshot)).contains("added a voter", "completed");
             assertThat(snapshot).isNotEmptyFile();
         }
@@ -408,6 +409,7 @@ class CutoverIT {
                     List.of(),
                     etcd.access(),
                     List.of(),
+                    false,
                     false,
                     false,
                     new Observer.Stop(false, Set.of(), Duration.ZERO));

@@ -43,6 +43,8 @@ final class CutoverSimulation {
         CLIENTS_NOT_SEEN,
         ADDRESS_NOT_TRIED,
         SILENCE_TAKEN_FOR_A_STOP,
+        STOP_TAKEN_FOR_A_FENCE,
+        SWITCH_NOT_MONITORED,
         LEASES_NOT_HELD,
         SEALED_CLUSTER_RENEWS,
         DISARMING_FORGOTTEN,
@@ -206,6 +208,8 @@ final class CutoverSimulation {
         private boolean hasSent;
         private boolean isSignaled;
         private boolean hadFault;
+        private boolean monitors;
+        private boolean sawMeddling;
         private long sealedAttempt;
 
         Command(Kind kind) {
@@ -407,6 +411,7 @@ final class CutoverSimulation {
                 if (meddling && faultPercent > 0 && etcd.runs && random.nextBoolean()) {
                     etcd.meddle(random.nextBoolean());
                     etcd.hasUnreportedWrite = true;
+                    sawMeddling = monitors && defect != Defect.SWITCH_NOT_MONITORED;
                 }
                 etcd.switchClients(random);
                 return true;
@@ -427,6 +432,22 @@ final class CutoverSimulation {
                 return new Promotion.Presence(
                         null, List.of(), defect == Defect.SILENCE_TAKEN_FOR_A_STOP ? List.of() : List.of("etcd"));
             }
+        }
+
+        @Override
+        public void monitorFence(Stage copied) {
+            monitors = true;
+        }
+
+        /** The administrator vouches for a fence unless its breach is unreported. */
+        @Override
+        public Promotion.Fence fence() {
+            if (position == answers.size()) {
+                boolean isAssumed = !etcd.hasUnreportedWrite || defect == Defect.STOP_TAKEN_FOR_A_FENCE;
+                Promotion.Fence otherwise = monitors || isAssumed ? Promotion.Fence.HELD : Promotion.Fence.UNKNOWN;
+                answers.add(sawMeddling ? Promotion.Fence.BROKEN : otherwise);
+            }
+            return (Promotion.Fence) answers.get(position++);
         }
 
         @Override

@@ -5,21 +5,33 @@ import static dev.paxoskv.node.follow.StoreClient.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.etcd.ClusterGrpc;
+import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.etcd.LeaseGrpc;
 import dev.paxoskv.etcd.LeaseKeepAliveRequest;
+import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.MemberListRequest;
+import dev.paxoskv.etcd.StatusRequest;
 import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.client.EndpointOptions;
+import dev.paxoskv.node.cli.compare.Stores;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.TestCluster;
+import dev.paxoskv.node.etcdclient.Store;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** One ordinary move from a real etcd. {@link FollowIT} and {@link CutoverIT} add faults and mistakes. */
 @Tag("ci")
@@ -37,8 +49,16 @@ class CutoverSmokeIT {
             long last = stores.etcd.write(put("c", "last", 0));
             assertThatThrownBy(() -> renew(stores.copy)).hasMessageContaining("this cluster follows");
 
+            assertMonitorSeesABreach(stores, last);
+            assertThat(discover(stores, TestCluster.PATIENCE)).isOne();
             assertStaysSealedBesideAClient(stores);
+            assertThatThrownBy(() -> discover(stores, Duration.ofMillis(500)))
+                    .hasMessageFindingMatch("DEADLINE_EXCEEDED|UNAVAILABLE");
+            stores.etcdProcess().kill();
+            assertThat(stores.expect(4, "promote", "--assume-stopped")).contains("--assume-fenced", "above " + last);
+            stores.restartEtcd();
             assertThat(stores.expect(0, "promote")).contains("no copied lease expires");
+            assertThat(discover(stores, TestCluster.PATIENCE)).isOne();
 
             assertThatThrownBy(() -> stores.etcd.write(put("behind", "fence", 0)))
                     .hasMessageContaining("corrupt cluster");
@@ -49,9 +69,42 @@ class CutoverSmokeIT {
             assertThat(stores.expect(4, "complete", "--assume-stopped")).contains("etcd still runs");
             assertThat(stores.expect(0, "status")).contains("not complete");
             stores.etcdProcess().kill();
-            stores.expect(0, "complete", "--stopped-for=1ms");
+            assertThat(stores.expect(0, "complete", "--stopped-for=1ms")).contains("if etcd starts again");
             assertThat(stores.expect(0, "status")).doesNotContain("not complete");
+            assertNoticesARestart(stores, directory);
         }
+    }
+
+    private static void assertMonitorSeesABreach(FollowedEtcd stores, long revision) {
+        try (Store store =
+                Stores.of(CommandLine.populateCommand(new EndpointOptions(), "--endpoints=" + stores.sourceUrl()))) {
+            Source etcd = new Source(store, store.header().getClusterId(), Long.MIN_VALUE);
+            etcd.fence(1);
+            var status = store.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+            assertThat(List.of(1, 2))
+                    .filteredOn(attempt -> etcd.showsFence(status, attempt))
+                    .containsExactly(1);
+            try (var current = new FenceMonitor(List.of(etcd), new Stage(FollowPhase.SEALED, 1, revision));
+                    var behind = new FenceMonitor(List.of(etcd), new Stage(FollowPhase.SEALED, 1, revision - 1))) {
+                Await.until("the write is seen", TestCluster.PATIENCE, behind::isBroken);
+                assertThat(current.isBroken()).isFalse();
+                etcd.unfence(1);
+                Await.until("the disarming is seen", TestCluster.PATIENCE, current::isBroken);
+            }
+        }
+    }
+
+    private static void assertNoticesARestart(FollowedEtcd stores, Path directory) throws IOException {
+        stores.expect(0, "complete");
+        stores.restartEtcd();
+        assertThat(stores.expect(4, "complete")).contains("etcd runs again");
+
+        assertThat(stores.expect(1, "complete", "--end-quorum=" + directory.resolve("etcd.db")))
+                .contains("no snapshot of the fenced etcd");
+        Path ofInterruptedRun = directory.resolve("last.db");
+        stores.saveSnapshot(ofInterruptedRun);
+        stores.expect(0, "complete", "--end-quorum=" + ofInterruptedRun);
+        stores.expect(0, "complete");
     }
 
     private static void assertStaysSealedBesideAClient(FollowedEtcd stores) {
@@ -68,6 +121,13 @@ class CutoverSmokeIT {
             return refused.errors().contains("1 open Watch");
         });
         stream.cancel("moved", null);
+    }
+
+    private static int discover(FollowedEtcd stores, Duration timeout) {
+        return ClusterGrpc.newBlockingStub(stores.copy.channel)
+                .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .memberList(MemberListRequest.newBuilder().setLinearizable(true).build())
+                .getMembersCount();
     }
 
     private static void renew(StoreClient store) {

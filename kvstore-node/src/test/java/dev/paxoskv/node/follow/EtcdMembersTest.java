@@ -33,6 +33,17 @@ class EtcdMembersTest {
     }
 
     @Test
+    void aNameIsOpenIfAnyOfItsAddressesIs() throws IOException {
+        List<InetAddress> hosts = List.of(InetAddress.ofLiteral("::1"), InetAddress.ofLiteral("127.0.0.1"));
+        Duration timeout = Duration.ofMinutes(1);
+        try (ServerSocket second = new ServerSocket(0, 8, hosts.getLast())) {
+            assertThat(Port.at(hosts, second.getLocalPort(), timeout)).isEqualTo(Port.OPEN);
+        }
+        assertThat(Port.at(hosts.reversed(), NodePorts.free(1).getFirst().peer(), timeout))
+                .isEqualTo(Port.CLOSED);
+    }
+
+    @Test
     void onlyARefusalAtAllItsOwnPortsIsProof() throws IOException {
         String here = EtcdMembers.thisHost();
         InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");

@@ -74,6 +74,13 @@ class FollowTrialIT {
             history.open(3, last);
             assertThat(log.getLast()).contains("--work-dir", "Watching the backlog instead");
             assertThat(history.next()).extracting(Revision::number).isEqualTo(3L);
+
+            history.limitBacklog(last - 3);
+            history.requireSnapshots();
+            history.limitBacklog(last - 4);
+            assertThatThrownBy(() -> history.limitBacklog(last - 3)).hasMessageContaining("--work-dir");
+            assertThatThrownBy(() -> history.open(3, last)).hasMessageContaining("--work-dir");
+            assertThat(history.isOpen()).isFalse();
         }
         try (Context.CancellableContext requests = Context.ROOT.withCancellation();
                 SourceHistory history = new SourceHistory(

@@ -138,14 +138,7 @@ final class FollowedEtcd implements AutoCloseable {
             etcd.call(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance());
         }
         Path snapshot = directory.resolve("etcd.db");
-        try (OutputStream file = Files.newOutputStream(snapshot)) {
-            var parts = MaintenanceGrpc.newBlockingStub(etcd.channel)
-                    .withDeadlineAfter(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                    .snapshot(SnapshotRequest.getDefaultInstance());
-            while (parts.hasNext()) {
-                parts.next().getBlob().writeTo(file);
-            }
-        }
+        saveSnapshot(snapshot);
         CommandLineRun restore = CommandLineRun.of(
                 "snapshot",
                 "restore",
@@ -158,6 +151,17 @@ final class FollowedEtcd implements AutoCloseable {
                 "--grpc=" + address(nodePorts.grpc()));
         assertThat(restore.exitCode()).as(restore.errors()).isZero();
         restartNode();
+    }
+
+    void saveSnapshot(Path snapshot) throws IOException {
+        try (OutputStream file = Files.newOutputStream(snapshot)) {
+            var parts = MaintenanceGrpc.newBlockingStub(etcd.channel)
+                    .withDeadlineAfter(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .snapshot(SnapshotRequest.getDefaultInstance());
+            while (parts.hasNext()) {
+                parts.next().getBlob().writeTo(file);
+            }
+        }
     }
 
     String clientUrl() {

@@ -25,7 +25,7 @@ final class SimulatedEtcd {
     boolean runs = true;
     boolean addressLeadsToCluster;
 
-    /** A disarmed etcd that stops before a command has told the cluster leaves no trace, so such a one keeps running. */
+    /** Whether somebody has disarmed etcd during a switch, and no command has told the cluster yet. */
     boolean hasUnreportedWrite;
 
     boolean acceptsWrites() {
@@ -48,7 +48,7 @@ final class SimulatedEtcd {
     }
 
     void stop() {
-        runs &= hasUnreportedWrite;
+        runs = false;
     }
 
     /** A switch may miss the client or its address, but it undoes nothing. */

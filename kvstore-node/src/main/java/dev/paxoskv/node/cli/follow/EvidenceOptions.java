@@ -67,6 +67,12 @@ final class EvidenceOptions {
     private boolean assumesNoClients;
 
     @Option(
+            names = "--assume-fenced",
+            description =
+                    "Go live although etcd stopped before this command saw its fence. If it was disarmed, its last writes are lost.")
+    private boolean assumesFenced;
+
+    @Option(
             names = "--allow-early-expiry",
             description = "Cut over below feature level 16, where leases expire even if etcd still runs.")
     private boolean allowsEarlyExpiry;
@@ -95,6 +101,7 @@ final class EvidenceOptions {
                                 .toList(),
                         false),
                 assumesNoClients,
+                assumesFenced,
                 allowsEarlyExpiry,
                 stop.stop());
     }

@@ -35,7 +35,10 @@ final class FollowAbortCommand extends TargetCommand {
                     .println((found.isFollowing() ? "no attempt was open" : "aborted attempt " + found.attempt())
                             + "; the cluster follows, and has removed its fences from etcd");
             if (found.isCopied()) {
-                console.err().println("warning: --switch may have run. Make sure that all clients use etcd");
+                console.err()
+                        .println(
+                                "warning: --switch may have run. Make sure that all clients use etcd:"
+                                        + " close their connections to this cluster, and restart those that have discovered its members");
             }
             source.alarms()
                     .forEach(alarm -> console.err().println("warning: etcd still has " + Obstacles.describe(alarm)));

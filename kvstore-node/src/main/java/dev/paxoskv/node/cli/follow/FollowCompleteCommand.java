@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "The cluster remembers etcd's addresses, so --source is only needed for certificates or a login.",
+            "After a complete cut-over, the command fails if it finds that etcd serves again.",
             "",
             "Examples:",
             "  paxoskv follow complete",
@@ -42,7 +43,7 @@ final class FollowCompleteCommand extends TargetCommand {
     @Option(
             names = "--end-quorum",
             paramLabel = "FILE",
-            description = "Save a snapshot of the running etcd in this new file. Then remove all its members"
+            description = "Save a snapshot of the running etcd in this file. Then remove all its members"
                     + " but one, and add a voter that cannot start. Only a restore brings that etcd back.")
     private @Nullable Path snapshot;
 
@@ -56,15 +57,16 @@ final class FollowCompleteCommand extends TargetCommand {
         Stage stage = target.stage();
         Path file = snapshot;
         // without a survey, the cluster has never held leases, and so has never seen a proof
-        if (file == null
-                && stage.isLive()
+        boolean isComplete = stage.isLive()
                 && !stage.holdsLeases()
-                && target.status().getSurvey().getMembersCount() > 0) {
-            return printComplete(stage);
-        }
+                && target.status().getSurvey().getMembersCount() > 0;
         try (Store etcd = connect(sourceOptions);
                 Observer observer = new Observer(
                         FirstContact.recorded(etcd, target), target, settings(etcd), new StopSignal(), progress)) {
+            if (isComplete && file == null) {
+                observer.requireNoLeader();
+                return printComplete(stage);
+            }
             Promotion promotion = new Promotion(target, observer, progress);
             Stage now = file == null
                     ? promotion.complete(stage)
@@ -74,7 +76,7 @@ final class FollowCompleteCommand extends TargetCommand {
     }
 
     private Observer.Settings settings(Store etcd) {
-        return new Observer.Settings(List.of(), etcd.access(), List.of(), false, false, stop.stop());
+        return new Observer.Settings(List.of(), etcd.access(), List.of(), false, false, false, stop.stop());
     }
 
     private int printComplete(Stage stage) {

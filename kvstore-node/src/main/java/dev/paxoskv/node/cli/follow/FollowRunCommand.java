@@ -47,6 +47,12 @@ final class FollowRunCommand extends TargetCommand {
             description = "The time between two comparisons of all keys (default: 10m).")
     private Duration compareInterval = Duration.ofMinutes(10);
 
+    @Option(
+            names = "--require-snapshots",
+            description =
+                    "Exit if a long backlog cannot come from a snapshot, instead of delaying etcd's writes with a watch.")
+    private boolean requiresSnapshots;
+
     FollowRunCommand(Console console) {
         super(console);
     }
@@ -60,6 +66,9 @@ final class FollowRunCommand extends TargetCommand {
                     RepeatedTasks tasks = new RepeatedTasks(console.err());
                     RevisionCopy revisions =
                             new RevisionCopy(source, target, endpoints.timeout(), work.path(), tasks::info)) {
+                if (requiresSnapshots) {
+                    revisions.requireSnapshots();
+                }
                 tasks.info("following the etcd cluster " + Long.toHexString(source.clusterId()));
                 new Follower(new Obstacles(source, target, client), tasks, compareInterval).run(revisions);
             }
