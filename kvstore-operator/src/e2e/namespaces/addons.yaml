@@ -1,7 +1,14 @@
-# What `cluster` adds to an empty Kubernetes: the storage class of `provisioner`, access to the kubelets, and DNS.
+# What `cluster` adds to an empty Kubernetes: the storage classes of `provisioner`, access to the kubelets, and DNS.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: local, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
+provisioner: e2e.paxoskv.dev/local
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: local-2}
 provisioner: e2e.paxoskv.dev/local
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true

@@ -53,12 +53,14 @@ END
   make_image localhost/pause:1 "$run/pause" "$@"
 }
 
-# Python and SeaweedFS get the names under which the scenarios would pull them.
+# Python, etcd and SeaweedFS get the names under which the scenarios would pull them.
 make_images() {
   local library
   make_pause "${nodes[@]}"
   make_image localhost/coredns:1 "$(command -v coredns)" control
   make_image docker.io/chrislusf/seaweedfs:latest "$(command -v weed)" control
+  install -D "$(command -v etcdctl)" "$run/image/root/usr/bin/etcdctl"
+  make_image registry.k8s.io/etcd:3.7.4-0 "$(command -v etcd)" "${nodes[@]}"
   library=$(/usr/bin/python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')
   add_libraries "$library"/lib-dynload/*.so
   tar -C / -c "${library#/}" | tar -C "$run/image/root" -x

@@ -132,7 +132,11 @@ state = "/run/containerd"
   [plugins."io.containerd.grpc.v1.cri".cni]
     bin_dir = "$CNI_BIN"
     conf_dir = "/run/cni-conf"
+  [plugins."io.containerd.grpc.v1.cri".registry]
+    config_path = "$conf/registries"
 END
+  mkdir -p "$conf/registries/$api:5000" # the registry of the scenarios has no TLS
+  echo "[host.\"http://$api:5000\"]" >"$conf/registries/$api:5000/hosts.toml"
   cat >"$conf/kubelet.yaml" <<END
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
