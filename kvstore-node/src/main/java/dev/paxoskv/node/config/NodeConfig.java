@@ -10,6 +10,7 @@ import dev.paxoskv.node.paxos.model.Placement;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.service.auth.IssuerOptions;
+import dev.paxoskv.node.service.auth.RootPassword;
 import dev.paxoskv.node.service.auth.TokenOptions;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.RequestSize;
@@ -206,6 +207,7 @@ public record NodeConfig(
     }
 
     private static TokenOptions tokens(NodeSettings.Login login) {
+        login.rootPasswordFile().ifPresent(RootPassword::read);
         Path signing = login.privateKeyFile().orElse(null);
         return new TokenOptions(
                 login.ttl(),
@@ -215,7 +217,8 @@ public record NodeConfig(
                                 .map(file -> TokenOptions.Keys.derive(
                                         login.algorithm().strip(), file)))
                         .orElse(null),
-                login.required());
+                login.required() || login.rootPasswordFile().isPresent(),
+                login.rootPasswordFile().orElse(null));
     }
 
     private static long tailEntries(NodeSettings.Storage settings) {

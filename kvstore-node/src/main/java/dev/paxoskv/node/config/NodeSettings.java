@@ -299,6 +299,9 @@ public interface NodeSettings {
         @WithConverter(StrictBoolean.class)
         boolean required();
 
+        /** A file with the password of the user root. The node applies it and enables authentication, and is closed until then. */
+        Optional<Path> rootPasswordFile();
+
         /** How long a token is valid. */
         @WithDefault("5m")
         @WithConverter(DurationSetting.class)

@@ -17,6 +17,7 @@ import dev.paxoskv.node.service.Services;
 import dev.paxoskv.node.service.Turns;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.auth.Authenticator;
+import dev.paxoskv.node.service.auth.RootPassword;
 import dev.paxoskv.node.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
 import dev.paxoskv.node.tls.NodeTls;
@@ -81,6 +82,7 @@ public final class Server {
     /** For periodic tasks that do not block. */
     private final PeriodicTasks housekeeping = new PeriodicTasks("housekeeping");
 
+    private final PeriodicTasks rootPassword = new PeriodicTasks("root-password");
     private final PeriodicGc gc = new PeriodicGc();
     private final LearnerLag learnerLag = new LearnerLag(Metrics.globalRegistry);
     private final OpenAccessWarning openAccess;
@@ -162,6 +164,7 @@ public final class Server {
                 binds.http().isEmpty());
         try {
             started.watches.start();
+            started.applyRootPassword();
             // meanwhile, the node opens its data, which takes long if there are many keys
             Thread.ofPlatform().name("etcd-prepare").daemon(true).start(() -> started.etcd.prepare(ports));
             started.node.open(started.services.overview().chronicle(), started.consequences);
@@ -207,6 +210,14 @@ public final class Server {
         } else {
             LOG.infof("%s: votes while it loads its data; the client gRPC port opens afterwards", config.name());
             var _ = node.loaded().thenRun(this::listen);
+        }
+    }
+
+    private void applyRootPassword() {
+        Path file = config.tokens().rootPasswordFile();
+        if (file != null) {
+            service.awaitLogins();
+            new RootPassword(service, file).start(rootPassword);
         }
     }
 
@@ -329,6 +340,7 @@ public final class Server {
         consequences.close();
         gc.close();
         housekeeping.close();
+        rootPassword.close();
         readyFile.close();
         watches.close();
         etcd.stop(PATIENCE);

@@ -48,6 +48,9 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
 
     private static final String NO_VOTER_YET = "the member is catching up before it becomes a voter";
 
+    private static final String NO_LOGINS_YET = "the password of root is not applied yet";
+
+    private volatile boolean awaitsLogins;
     private volatile @Nullable Replica replica;
     private volatile @Nullable NodeAdmin admin;
     private volatile Verdict verdict = Verdict.IN;
@@ -121,6 +124,11 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
         return verdict.isOut() ? null : replica;
     }
 
+    /** Keeps the node unready while authentication is disabled, for a node that enables it by itself. */
+    void awaitLogins() {
+        awaitsLogins = true;
+    }
+
     /** Sends all further requests to this replica. */
     void serve(Replica running) {
         replica = running;
@@ -167,6 +175,9 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     private NodeStatus explained(NodeStatus status) {
         Verdict current = verdict;
         NodeStatus judged = current.equals(Verdict.IN) ? status : status.under(current);
+        if (awaitsLogins && judged.isReady() && !auth().isEnabled()) {
+            return judged.withDetail(NO_LOGINS_YET);
+        }
         return judged.isReady() && awaitsPromotion(judged) ? judged.withDetail(NO_VOTER_YET) : judged;
     }
 

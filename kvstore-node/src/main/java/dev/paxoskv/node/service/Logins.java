@@ -56,6 +56,15 @@ public final class Logins {
         return authenticator.requiredLogin().admits(request.principal());
     }
 
+    /**
+     * Whether everyone may read the status of this node, which an administrator needs to add it. Without a cluster, it has no
+     * users to check a password against, and its status has only its id, addresses, version and what it waits for.
+     */
+    public boolean hasPublicStatus() {
+        return authenticator.requiredLogin().hasRootPassword()
+                && node.status().genesis().isEmpty();
+    }
+
     /** Identifies the client by its certificate. Without one, it stays anonymous. */
     public void byCertificate(RequestContext request, @Nullable SSLSession session) {
         request.identify(Principal.ofCertificate(Certificates.userOf(tls, session)));

@@ -156,6 +156,9 @@ final class FlagTable {
             row(COPIED, "tls-min-version", "tls.min-version"),
             row(COPIED, "tls-max-version", "tls.max-version"),
             row(MAPPED, "host-whitelist=*", "sets `allowed-hosts`; default `*`"),
+            // Not a flag of etcd. A release without the setting rejects the flag, but would ignore a variable and be
+            // open.
+            row(COPIED, "paxoskv-root-password-file", "login.root-password-file"),
             row(MAPPED, "auth-token=simple", "`jwt` sets `login.*`, and needs `priv-key` or `pub-key`"),
             row(MAPPED, "auth-token-ttl=300", "sets `login.ttl` for `simple` tokens"),
             row(

@@ -57,7 +57,7 @@ final class LoginGuard {
         String authorization = exchange.request().getHeader(HttpHeaderNames.AUTHORIZATION);
         if (!logins.areRequired()) {
             logins.byCertificate(context, HttpChannels.sessionOf(exchange.request()));
-            if (!logins.admitsWithoutLogin(context) && !isPublic(exchange)) {
+            if (!logins.admitsWithoutLogin(context) && !isPublic(exchange) && !asksForPublicStatus(exchange)) {
                 exchange.measuredBy(rejected).fail(RequiredLogin.rejection());
                 return;
             }
@@ -126,6 +126,10 @@ final class LoginGuard {
         if (!exchange.context().isCanceled()) {
             exchange.routing().next();
         }
+    }
+
+    private boolean asksForPublicStatus(Exchange exchange) {
+        return exchange.request().uri().equals("/api/v1/admin/status") && logins.hasPublicStatus();
     }
 
     private static boolean isPublic(Exchange exchange) {

@@ -94,7 +94,7 @@ public final class Authenticator implements AutoCloseable {
         this.millis = millis;
         passwords = new Passwords(iterations);
         tokenLife = options.life();
-        requiredLogin = new RequiredLogin(options.loginRequired());
+        requiredLogin = new RequiredLogin(options.loginRequired(), options.rootPasswordFile() != null);
         tokens = new Tokens(millis, tokenLife);
         TokenOptions.Keys keys = options.keys();
         shared = keys == null ? null : new SharedKeyTokens(keys, tokenLife, millis);

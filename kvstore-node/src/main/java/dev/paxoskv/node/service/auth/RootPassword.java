@@ -1,0 +1,135 @@
+package dev.paxoskv.node.service.auth;
+
+import static dev.paxoskv.node.statemachine.AuthState.ROOT;
+
+import dev.paxoskv.client.internal.input.TextReader;
+import dev.paxoskv.node.replica.OwnWrites;
+import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.scope.PeriodicTasks;
+import dev.paxoskv.node.statemachine.AuthState;
+import dev.paxoskv.node.statemachine.User;
+import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.Reply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+
+/**
+ * Gives the user root the password in a file, and enables authentication. {@link RequiredLogin} keeps the node closed until then.
+ *
+ * <p>A node applies its file at its start, when the content changes, and when authentication is disabled. It does not defend the
+ * password against other members, so one whose file is replaced later does not bring the old password back meanwhile.
+ *
+ * <p>All members do this at once. Each write runs on behalf of the login that it replaces, so only the first one ends the logins
+ * of clients. One thread calls, and blocks.
+ */
+public final class RootPassword {
+    private static final Logger LOG = Logger.getLogger(RootPassword.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_CHARS = 64 << 10;
+
+    /** Fewer failures in a row are normal, because members compete. */
+    private static final int QUIET_FAILURES = 3;
+
+    /** After more failures, only one of this many checks is made, because each can take two slow hashes. */
+    private static final int CHECKS_PER_RETRY = 10;
+
+    private final ReplicatedStore node;
+    private final Path file;
+    private final Passwords passwords;
+    private final Consumer<String> warnings;
+    private String applied = "";
+    private long checksSinceSuccess;
+
+    public RootPassword(ReplicatedStore node, Path file) {
+        this(node, file, new Passwords(Passwords.ITERATIONS), LOG::warn);
+    }
+
+    RootPassword(ReplicatedStore node, Path file, Passwords passwords, Consumer<String> warnings) {
+        this.node = node;
+        this.file = file;
+        this.passwords = passwords;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Reads the only line of a file. Spaces belong to the password, line ends do not.
+     *
+     * @throws IllegalArgumentException if the file cannot be read, or has no line or several
+     */
+    public static String read(Path file) {
+        try {
+            List<String> lines = TextReader.readString(file, MAX_CHARS)
+                    .lines()
+                    .filter(line -> !line.isEmpty())
+                    .toList();
+            if (lines.size() != 1 || lines.getFirst().isBlank()) {
+                throw new IllegalArgumentException(file + " must have the password of root on one line");
+            }
+            return lines.getFirst();
+        } catch (IOException failure) {
+            throw new IllegalArgumentException(
+                    "cannot read the password of root from " + file + ": " + failure, failure);
+        }
+    }
+
+    /** Checks in the background, until the tasks are closed. */
+    public void start(PeriodicTasks tasks) {
+        tasks.every("root password", INTERVAL, this::check);
+    }
+
+    void check() {
+        if (!node.status().serves() || !node.status().sessionOpen()) {
+            return;
+        }
+        boolean isStuck = ++checksSinceSuccess > QUIET_FAILURES;
+        if (isStuck && checksSinceSuccess % CHECKS_PER_RETRY != 0) {
+            return;
+        }
+        try {
+            String password = read(file);
+            if (!password.equals(applied) || !node.auth().isEnabled()) {
+                apply(password);
+                applied = password;
+            }
+            checksSinceSuccess = 0;
+        } catch (IllegalArgumentException | IllegalStateException | CompletionException failure) {
+            if (isStuck) {
+                warnings.accept("the password of root is not applied: " + failure.getMessage());
+            }
+        }
+    }
+
+    /** Enables authentication last, so that a former password of a cluster without it never opens this node. */
+    private void apply(String password) {
+        AuthState auth = node.read(Consistency.LINEARIZABLE).join().auth();
+        User root = auth.user(ROOT);
+        Principal login = root == null ? Principal.ANONYMOUS : new Principal(ROOT, root.credential());
+        if (root == null) {
+            write(login, new Operation.AddUser(ROOT, passwords.hash(password)));
+        } else if (root.password().length == 0) {
+            throw new IllegalStateException("root was created without a password, so it cannot get one."
+                    + " Restart all nodes without the file, disable authentication, and delete that user");
+        } else if (!passwords.matches(password, root.password())) {
+            write(login, new Operation.ChangePassword(ROOT, passwords.hash(password)));
+            LOG.infof("changed the password of root to the one in %s", file);
+        }
+        if (!auth.isEnabled()) {
+            write(login, new Operation.GrantRole(ROOT, ROOT));
+            write(login, new Operation.SwitchAuth(true));
+            LOG.infof("enabled authentication, with the password of root in %s", file);
+        }
+    }
+
+    private void write(Principal login, Operation change) {
+        if (OwnWrites.write(node, new Operation.OnBehalf(login, change)).join() instanceof Reply.Failure failure) {
+            throw new IllegalStateException("the cluster has rejected the change with " + failure.code());
+        }
+    }
+}
