@@ -1,7 +1,7 @@
 global:
   # Pulls all images from this registry instead of their own, for example from a mirror.
   imageRegistry: ""
-  # Added to imagePullSecrets.
+  # Added to imagePullSecrets: names, or objects with a name.
   imagePullSecrets: []
 
 # For the condition of a parent chart, which then includes or omits this chart. This chart does not read it.

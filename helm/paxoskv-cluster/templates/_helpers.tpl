@@ -37,7 +37,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- define "paxoskv-cluster.pullSecrets" -}}
 {{- $names := dig "image" "pullSecrets" list .Values.spec -}}
 {{- range concat .Values.imagePullSecrets (default list (dig "imagePullSecrets" list .Values.global)) -}}
-{{- $names = append $names .name -}}
+{{- if kindIs "string" . }}{{ $names = append $names . }}{{ else }}{{ $names = append $names .name }}{{ end -}}
 {{- end -}}
 {{- toJson (uniq $names) -}}
 {{- end -}}

@@ -57,7 +57,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- default .Values.replicaCount .Values.replicas -}}
 {{- end -}}
 
-{{/* A plain name is a deprecated alias of an object with this name. */}}
+{{/* A plain name stands for an object with this name. */}}
 {{- define "paxoskv-operator.pullSecrets" -}}
 {{- with concat .Values.imagePullSecrets (default list (dig "imagePullSecrets" list .Values.global)) -}}
 imagePullSecrets:
