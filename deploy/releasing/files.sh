@@ -76,7 +76,7 @@ with_repository() { sed "s|$published/|$repository/|g" "$1"; }
 
 pack_kubernetes_files() {
   # A packaged chart is an archive of its directory.
-  for chart in paxoskv-operator paxoskv-cluster; do
+  for chart in paxoskv-operator paxoskv-cluster paxoskv-etcd; do
     cp -R "$root/helm/$chart" "$work"
     (cd "$root/helm" && grep -rlF "$published/" "$chart") | while read -r file; do
       with_repository "$root/helm/$file" >"$work/$file"

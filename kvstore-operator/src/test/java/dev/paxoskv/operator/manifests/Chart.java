@@ -15,6 +15,7 @@ record Chart(String name) {
 
     static final Chart OPERATOR = new Chart("paxoskv-operator");
     static final Chart CLUSTER = new Chart("paxoskv-cluster");
+    static final Chart ETCD = new Chart("paxoskv-etcd");
 
     /** A new folder for each test run, so that it does not contain templates that were deleted since. */
     private static final Path COPIES = Path.of(
@@ -57,6 +58,15 @@ record Chart(String name) {
         }
     }
 
+    /**
+     * Answers each lookup from the value {@code global.existing.KIND.NAMESPACE.NAME}. Unlike {@code helm template}, the library
+     * would ask the developer's current cluster.
+     */
+    private static String withoutLookups(String template) {
+        return template.replaceAll(
+                "lookup \"[^\"]+\" (.*?)( -?}})", "dig $1 dict (default dict \\$.Values.global.existing)$2");
+    }
+
     /** Copies the chart, and turns its hooks into normal objects, because the Helm library does not return hooks. */
     private Path copyWithVisibleHooks() throws IOException {
         Path copy = COPIES.resolve(name);
@@ -64,7 +74,7 @@ record Chart(String name) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path target = copy.resolve(folder().relativize(file));
                 Files.createDirectories(target.getParent());
-                Files.writeString(target, Files.readString(file).replace("helm.sh/hook:", HOOK + ":"));
+                Files.writeString(target, withoutLookups(Files.readString(file)).replace("helm.sh/hook:", HOOK + ":"));
             }
         }
         return copy;

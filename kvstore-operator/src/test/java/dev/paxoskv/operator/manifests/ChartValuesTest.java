@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests both charts with the values in {@code src/test/resources/charts}. Valid values must render valid Kubernetes objects.
+ * Tests all charts with the values in {@code src/test/resources/charts}. Valid values must render valid Kubernetes objects.
  * Helm must reject invalid values with a helpful error.
  */
 @Tag("ci")
@@ -30,7 +30,7 @@ class ChartValuesTest {
     private static final ObjectMapper YAML = new YAMLMapper();
 
     static Stream<Chart> charts() {
-        return Stream.of(Chart.OPERATOR, Chart.CLUSTER);
+        return Stream.of(Chart.OPERATOR, Chart.CLUSTER, Chart.ETCD);
     }
 
     static Stream<Arguments> accepted() throws IOException {
@@ -76,7 +76,23 @@ class ChartValuesTest {
     @ParameterizedTest
     @MethodSource("charts")
     void acceptsTheConditionOfAParentChart(Chart chart) {
-        assertThat(chart.template("demo", "shop", "enabled: true")).isEqualTo(chart.template("demo", "shop", "{}"));
+        assertThat(render(chart, "enabled: true")).isEqualTo(render(chart, ""));
+    }
+
+    /** Global values reach each subchart, and parents that follow Bitnami's charts list plain names. */
+    @ParameterizedTest
+    @MethodSource("charts")
+    void acceptsBothFormsOfGlobalPullSecrets(Chart chart) {
+        assertThat(render(chart, "global: {imagePullSecrets: [a, {name: b}]}"))
+                .isEqualTo(render(chart, "global: {imagePullSecrets: [{name: a}, b]}"))
+                .anyMatch(object -> object.findPath("imagePullSecrets")
+                        .findValuesAsText("name")
+                        .equals(List.of("a", "b")));
+    }
+
+    private static List<JsonNode> render(Chart chart, String values) {
+        String required = chart.equals(Chart.ETCD) ? "auth: {rbac: {existingSecret: root}}, " : "";
+        return chart.template("demo", "shop", "{" + required + values + "}");
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class SchemaNames {
 
     static Set<String> chartValues(Path checkout) throws IOException {
         Set<String> names = new TreeSet<>();
-        for (String chart : List.of("paxoskv-cluster", "paxoskv-operator")) {
+        for (String chart : List.of("paxoskv-cluster", "paxoskv-etcd", "paxoskv-operator")) {
             JsonNode schema = YAML.readTree(
                     checkout.resolve("helm", chart, "values.schema.json").toFile());
             new SchemaNames(schema, names).add(chart + " ", schema);

@@ -103,6 +103,7 @@ class ReleaseScriptTest {
                             "paxoskv-" + VERSION + "-image-amd64.tar",
                             "paxoskv-" + VERSION + "-image-arm64.tar",
                             "paxoskv-cluster-" + VERSION + ".tgz",
+                            "paxoskv-etcd-" + VERSION + ".tgz",
                             "paxoskv-operator-" + VERSION + ".tgz",
                             "paxoskv-operator-" + VERSION + ".cdx.json",
                             "paxoskv-operator-" + VERSION + "-image-amd64.tar",
@@ -261,7 +262,7 @@ class ReleaseScriptTest {
                 .hasSize(2)
                 .allMatch(call -> call.endsWith(" -Dtag=" + VERSION + " -Drepository=registry.example/team"));
         assertThat(run.callsWith("helm push"))
-                .hasSize(2)
+                .hasSize(3)
                 .allMatch(call -> call.endsWith("-" + VERSION + ".tgz oci://registry.example/team/charts"));
     }
 
@@ -290,7 +291,11 @@ class ReleaseScriptTest {
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         for (String content : List.of(
-                "cat install.yaml", "cat undo.yaml", "tar -xzOf *-cluster-*.tgz", "tar -xzOf *-operator-*.tgz")) {
+                "cat install.yaml",
+                "cat undo.yaml",
+                "tar -xzOf *-cluster-*.tgz",
+                "tar -xzOf *-etcd-*.tgz",
+                "tar -xzOf *-operator-*.tgz")) {
             assertThat(output("sh", "-c", content))
                     .anyMatch(line -> line.contains(TEAM + "/paxoskv"))
                     .noneMatch(line -> line.contains("ghcr.io"));

@@ -1,0 +1,31 @@
+apiVersion: v2
+name: paxoskv-etcd
+description: PaxosKV in place of etcd, with a fixed size and without an operator, for charts that depend on etcd.
+type: application
+version: 0.3.0
+# The version that the members run, unless image.tag is set.
+appVersion: 0.3.0
+kubeVersion: ">=1.29.0-0"
+keywords:
+  - database
+  - etcd
+  - key-value
+  - paxos
+home: https://github.com/paxoskv/paxoskv
+icon: https://raw.githubusercontent.com/paxoskv/paxoskv/main/helm/icon.svg
+sources:
+  - https://github.com/paxoskv/paxoskv
+maintainers:
+  - name: PaxosKV
+    url: https://github.com/paxoskv
+annotations:
+  artifacthub.io/category: database
+  artifacthub.io/license: MIT
+  artifacthub.io/images: |
+    - name: node
+      image: ghcr.io/paxoskv/paxoskv:0.3.0
+  artifacthub.io/links: |
+    - name: Documentation
+      url: https://github.com/paxoskv/paxoskv/tree/main/src-docs
+    - name: Operator
+      url: https://github.com/paxoskv/paxoskv/tree/main/helm/paxoskv-operator

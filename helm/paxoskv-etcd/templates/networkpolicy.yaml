@@ -1,0 +1,32 @@
+{{- if .Values.networkPolicy.enabled }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "paxoskv-etcd.metadata" (dict "root" .) | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "paxoskv-etcd.selector" . | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: 2379}, {port: 2380}]
+      from:
+        - podSelector:
+            matchLabels:
+              {{- include "paxoskv-etcd.selector" . | nindent 14 }}
+    - ports: [{port: 2379}]
+      {{- if not .Values.networkPolicy.allowExternal }}
+      from:
+        - podSelector:
+            matchLabels:
+              {{ include "paxoskv-etcd.fullname" . }}-client: "true"
+      {{- end }}
+    {{- if .Values.metrics.enabled }}
+    - ports: [{port: 2381}]
+    {{- end }}
+    {{- with .Values.networkPolicy.extraIngress }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+{{- else if not .Values.networkPolicy.allowExternal }}
+{{- fail "networkPolicy.allowExternal=false needs networkPolicy.enabled=true" }}
+{{- end }}
