@@ -367,3 +367,13 @@ spec:
             summary: Copied leases do not expire in PaxosKV cluster {{ $labels.paxoskv_dev_cluster }}
             description: The cluster {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} has no proof that its etcd has stopped. Stop etcd, and run paxoskv follow complete.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvcutoverincomplete
+        - alert: PaxosKVFenced
+          expr: |-
+            max by (namespace, paxoskv_dev_cluster) (paxoskv_fenced{paxoskv_dev_cluster!=""}) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} is fenced
+            description: An administrator has set the alarm CORRUPT in {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }}, so it accepts no writes and renews no leases.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvfenced
