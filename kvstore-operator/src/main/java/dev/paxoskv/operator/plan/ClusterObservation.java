@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.plan;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,13 @@ public record ClusterObservation(
                         : membership.at(pod.ordinal()).isPresent() && now.isClaimDeleted(pod))
                 .map(PodView::ordinal)
                 .toList();
+    }
+
+    /** The next voter that must move to another storage class. */
+    public Optional<Membership.Member> nextToMigrate() {
+        return membership == null
+                ? Optional.empty()
+                : StorageMigration.outdated(new ClusterState(this)).stream().findFirst();
     }
 
     /** The ordinals that have a pod or may get one, but have no claim of this cluster. */

@@ -66,10 +66,15 @@ final class StorageMigration {
             return Optional.empty();
         }
         return outdated(now).stream()
-                .filter(member -> Leaving.othersWork(now, member))
+                .filter(member -> Leaving.othersWork(now, member) && !isOut(now, member))
                 .findFirst()
                 .flatMap(
                         member -> isSettledWithout(now, member) ? Repair.replace(now, member, TEXT) : waitForMembers());
+    }
+
+    /** The user decides about a member whose volume may have the only copy of a write. */
+    private static boolean isOut(ClusterState now, Member member) {
+        return now.claim(member.ordinal()).filter(ClaimView::isKept).isPresent();
     }
 
     private static boolean isComplete(ClusterState now) {
@@ -91,7 +96,7 @@ final class StorageMigration {
     }
 
     /** The voters to replace, in order. Those that leave for a lower {@code spec.replicas} need no new volume. */
-    private static List<Member> outdated(ClusterState now) {
+    static List<Member> outdated(ClusterState now) {
         return now.membership().voters().stream()
                 .filter(member -> member.ordinal() < now.intent().replicas())
                 .filter(member -> now.claim(member.ordinal())
@@ -109,10 +114,10 @@ final class StorageMigration {
             return Optional.empty();
         }
         if (now.intent().replicas() < MIN_VOTERS) {
-            return Optional.of(new Stop(
-                    Trouble.STORAGE_CLASS,
-                    "the only member cannot change its storage class: set the previous class again, or run kubectl scale pkv "
-                            + now.intent().name() + " --replicas=3, and scale down when the cluster is ready"));
+            return Optional.of(
+                    new Stop(
+                            Trouble.STORAGE_CLASS,
+                            "the only member cannot change its storage class: set the previous class again, or have three members until the cluster is ready"));
         }
         return now.pods().stream()
                 .filter(pod -> pod.late() && ClusterState.isDown(pod) && !pod.deleting())
@@ -130,8 +135,7 @@ final class StorageMigration {
                 now.name(pod) + " has not started on the storage class \""
                         + now.intent().storageClass() + "\": "
                         + Objects.requireNonNullElse(pod.trouble(), "Kubernetes reports no reason")
-                        + "; the other members have all data. Fix the cause, or set the previous class again. See kubectl"
-                        + " describe pvc/data-" + now.name(pod) + " pod/" + now.name(pod));
+                        + "; the other members have all data. Fix the cause, or set the previous class again");
     }
 
     private static Optional<Action> waitForMembers() {
@@ -141,7 +145,7 @@ final class StorageMigration {
     private static Optional<Action> waitForUser(ClusterState now, Member next) {
         return ClusterState.waitFor(
                 Why.MANUAL,
-                now.name(next.ordinal()) + " has the old storage class, and updateStrategy.type is Manual: run kubectl"
-                        + " annotate --overwrite pkv " + now.intent().name() + " paxoskv.dev/replace=" + next.id());
+                now.name(next.ordinal()) + " has the old storage class: replace its member " + next.id()
+                        + ", because updateStrategy.type is Manual");
     }
 }

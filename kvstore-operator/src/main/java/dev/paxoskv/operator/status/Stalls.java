@@ -2,6 +2,7 @@ package dev.paxoskv.operator.status;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.act.Outcome;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import dev.paxoskv.operator.observe.SpecReading.Rejection;
 import dev.paxoskv.operator.plan.Action;
@@ -81,13 +82,15 @@ final class Stalls {
 
     private String command(Action.Trouble trouble) {
         return switch (trouble) {
-            case SPLIT_BRAIN, DISK_LOST, RESTORE_REJECTED, STORAGE_CLASS, COPIED_CLAIM -> describe("pvc");
+            case SPLIT_BRAIN, DISK_LOST, RESTORE_REJECTED, COPIED_CLAIM -> describe("pvc");
             case RECOVERY_FAILED, VOLUMES_UNREADABLE -> describeJobs();
             case RESTORE_FAILED -> "logs job/" + Names.restore(name);
             case OLD_VOLUMES ->
                 found.cluster().getSpec().recovery() == null
                         ? describe("pvc")
                         : kubectl.patch("{\"recovery\":{\"deleteOtherVolumes\":true}}");
+            case STORAGE_CLASS ->
+                seen.intent().replicas() == 1 ? "scale pkv " + name + " --replicas=3" : describe("pvc,pods");
             case NODE_UNREACHABLE -> describe("pods");
             case FOREIGN_CLAIM -> "get pvc --show-labels";
         };
@@ -110,13 +113,19 @@ final class Stalls {
         String reason = new Sentences(seen).progress(found.action());
         return switch (why) {
             case STALLED -> Optional.of(Stall.certain(reason, kubectl.advise(text, describe("statefulset,pods"))));
-            case MANUAL ->
-                Optional.of(Stall.possible(reason, kubectl.advise(text, "delete pod " + firstOutdatedPod())));
+            case MANUAL -> Optional.of(Stall.possible(reason, kubectl.advise(text, manualStep())));
             case UNSAFE -> Optional.of(Stall.possible(reason, kubectl.advise(text, describe("pods"))));
             case STORAGE_REJECTED, RESIZING ->
                 Optional.of(Stall.possible(reason, kubectl.advise(text, describe("pvc"))));
             default -> Optional.empty();
         };
+    }
+
+    private String manualStep() {
+        return seen.nextToMigrate()
+                .filter(_ -> seen.pods().stream().noneMatch(PodView::outdated))
+                .map(member -> "annotate --overwrite pkv " + name + " " + PaxosKVCluster.REPLACE + "=" + member.id())
+                .orElseGet(() -> "delete pod " + firstOutdatedPod());
     }
 
     private String firstOutdatedPod() {

@@ -59,6 +59,9 @@ final class SimKube {
         long needed;
 
         boolean ownRequest;
+
+        @Nullable Exclusion exclusion;
+
         ClaimClass storageClass = new ClaimClass(DEFAULT_CLASS, null);
         ClaimView.Origin origin = ClaimView.Origin.UNRECORDED;
 
@@ -120,6 +123,9 @@ final class SimKube {
         boolean off;
         /** The readiness that its node last reported. */
         boolean ready;
+
+        /** Whether Kubernetes reports it as not ready, even if its member works. */
+        boolean probeFails;
 
         Pod(int ordinal, String uid, int revision, TlsStage tls, Claim claim, int ticksToStart) {
             this.tls = tls;

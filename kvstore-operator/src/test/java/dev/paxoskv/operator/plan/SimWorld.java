@@ -227,7 +227,7 @@ final class SimWorld {
                         claim.podUid,
                         claim.restoration,
                         claim.origin,
-                        null))
+                        claim.exclusion))
                 .toList();
     }
 
@@ -241,7 +241,7 @@ final class SimWorld {
                 .map(pod -> new PodView(
                         pod.ordinal,
                         pod.uid,
-                        kube.isRunning(pod) && takesPart(pod),
+                        kube.isRunning(pod) && takesPart(pod) && !pod.probeFails,
                         pod.age > 10,
                         pod.age > 20,
                         isOutdated(pod),

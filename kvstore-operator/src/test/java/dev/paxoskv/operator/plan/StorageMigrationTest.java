@@ -74,7 +74,7 @@ class StorageMigrationTest {
         assertThat(change(SimKube.MISSING_CLASS))
                 .hasFieldOrPropertyWithValue("trouble", Action.Trouble.STORAGE_CLASS)
                 .asString()
-                .contains("\"missing\"", "describe pvc/data-demo-4");
+                .contains("\"missing\"", "demo-4");
         assertThat(change(previous)).isEqualTo(IDLE);
         assertThat(classes()).containsOnly(OLD);
         assertThat(cluster().removed).hasSize(1);
@@ -173,7 +173,7 @@ class StorageMigrationTest {
     void onlyMemberMovesWhenItHasTwoPeers() {
         world.replicas = 1;
         settle();
-        assertThat(change("fast")).isInstanceOf(Action.Stop.class).asString().contains("--replicas=3");
+        assertThat(change("fast")).isInstanceOf(Action.Stop.class).asString().contains("three members");
         assertThat(fewestVoters).isOne();
         world.replicas = 3;
         assertThat(settle()).isEqualTo(IDLE);
@@ -194,7 +194,7 @@ class StorageMigrationTest {
         settle();
         world.rolls = false;
         String next = pod(2).claim.disk.memberId;
-        assertThat(change("fast")).asString().contains("paxoskv.dev/replace=" + next);
+        assertThat(change("fast")).asString().contains("replace its member " + next);
         world.replace = next;
         settle();
         assertThat(classes()).containsExactly(OLD, OLD, "fast");
@@ -207,5 +207,24 @@ class StorageMigrationTest {
         world.history.clear();
         change("fast");
         assertThat(world.history).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replacesFailedMemberUnlessItIsOut(boolean out) {
+        settle();
+        pod(1).ticksUnreachable = 1000;
+        pod(1).claim.exclusion = out ? Exclusion.DIVERGED : null;
+        change("fast");
+        assertThat(cluster().removed).hasSize(out ? 0 : 3);
+    }
+
+    @Test
+    void stopsNoMemberWhileAnotherIsMissingFromTheService() {
+        settle();
+        world.storageClass = "fast";
+        operator().reconcileUntil(() -> operator().decide(0).action() instanceof Action.StopMember);
+        pod(1).probeFails = true;
+        assertThat(operator().decide(0).action()).isInstanceOf(Action.Wait.class);
     }
 }

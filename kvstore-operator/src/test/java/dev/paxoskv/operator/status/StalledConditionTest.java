@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Action.Why;
+import dev.paxoskv.operator.plan.ClaimClass;
 import dev.paxoskv.operator.plan.Exclusion;
 import dev.paxoskv.operator.status.Sample.State;
 import dev.paxoskv.operator.users.UserKeeper;
@@ -106,5 +107,12 @@ class StalledConditionTest {
         assertThat(sample.after(WAIT, Outcome.NOTHING, "Degraded").getReason()).isEqualTo("AsExpected");
         sample.out(2, Exclusion.OTHER_ADDRESS, State.STUCK);
         assertThat(afterMinutes(11, WAIT)).contains("other_address", "logs demo-2");
+    }
+
+    @Test
+    void manualChangeOfStorageClassNamesTheNextMember() {
+        sample.storageClass = new ClaimClass("slow", "slow");
+        assertThat(afterMinutes(11, new Action.Wait(Why.MANUAL, "why")))
+                .endsWith("kubectl -n shop annotate --overwrite pkv demo paxoskv.dev/replace=m2");
     }
 }
