@@ -351,7 +351,7 @@ final class ClusterMember implements RenewalBackup {
         HistoryFile file = new HistoryFile(config.dataDirectory());
         boolean hasDirectory = opened.journalEnd() > 0;
         HistoryKeeper keeper = new HistoryKeeper(
-                opened.member(), opened::journalEnd, file::read, hasDirectory ? file::write : _ -> {});
+                opened.member(), opened::journalEnd, file::read, hasDirectory ? file::writeBesideData : _ -> {});
         history = keeper;
         SharedStanding kept = keeper.start();
         kept.report(now -> now.configured(List.of(membership.latest())));

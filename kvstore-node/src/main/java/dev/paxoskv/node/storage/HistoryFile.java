@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -54,6 +55,29 @@ public record HistoryFile(Path directory) {
         try (FileChannel names = FileChannel.open(directory)) {
             names.force(true);
         }
+    }
+
+    /**
+     * The same for a running node. If its other files are deleted, it fails and leaves the directory empty: {@code kubeadm reset}
+     * deletes them before it stops the node, and {@code kubeadm join} refuses a directory with any file.
+     */
+    public void writeBesideData(byte[] content) throws IOException {
+        requireData();
+        write(content);
+        requireData();
+    }
+
+    private void requireData() throws IOException {
+        Set<Path> own = Set.of(directory.resolve(NAME), directory.resolve(NEW));
+        try (DirectoryStream<Path> others = Files.newDirectoryStream(directory, file -> !own.contains(file))) {
+            if (others.iterator().hasNext()) {
+                return;
+            }
+        }
+        for (Path file : own) {
+            Files.deleteIfExists(file);
+        }
+        throw new IOException("the data in " + directory + " was deleted");
     }
 
     private static ByteBuffer sealed(byte[] content) {

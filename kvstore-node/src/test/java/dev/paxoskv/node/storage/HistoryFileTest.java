@@ -7,10 +7,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HistoryFileTest {
+
+    @Test
+    void leavesNothingInADirectoryWhoseDataWasDeleted(@TempDir Path directory) throws IOException {
+        HistoryFile file = new HistoryFile(directory);
+        Path data = Files.createFile(directory.resolve("data"));
+        file.writeBesideData(new byte[] {1});
+        assertThat(file.read()).containsExactly(1);
+
+        Files.delete(data);
+        for (String history : List.of("still there", "deleted too")) {
+            assertThatIOException().isThrownBy(() -> file.writeBesideData(new byte[] {2}));
+            assertThat(directory).as(history).isEmptyDirectory();
+        }
+    }
 
     @Test
     void returnsOnlyWhatWasWritten(@TempDir Path directory) throws IOException {
