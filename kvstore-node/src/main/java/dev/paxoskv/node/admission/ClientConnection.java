@@ -213,8 +213,8 @@ public final class ClientConnection {
         return channel.pipeline().context(Http2ConnectionHandler.class);
     }
 
-    /** Tells a client of HTTP/2 to use a new connection for its next calls. */
-    void goAway() {
+    /** Tells a client of HTTP/2 to use a new connection for its next calls. On the event loop. */
+    public void goAway() {
         ChannelHandlerContext context = http2();
         if (context != null
                 && context.handler() instanceof Http2ConnectionHandler handler

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Keeps gRPC clients away from a node that is out, on any port. etcd's clients spread their calls over all connections that
@@ -18,9 +19,12 @@ import java.util.function.BooleanSupplier;
  */
 public final class GrpcDoor {
     private final BooleanSupplier isOut;
+    private final Consumer<Channel> onEntry;
     private final Set<ClientConnection> inside = ConcurrentHashMap.newKeySet();
 
-    public GrpcDoor(BooleanSupplier isOut) {
+    /** @param onEntry gets each connection that arrives while the node is in */
+    public GrpcDoor(BooleanSupplier isOut, Consumer<Channel> onEntry) {
+        this.onEntry = onEntry;
         this.isOut = isOut;
     }
 
@@ -32,6 +36,7 @@ public final class GrpcDoor {
             ClientConnection connection = ClientConnection.of(channel);
             inside.add(connection);
             connection.scope().onEnd(() -> inside.remove(connection));
+            onEntry.accept(channel);
         }
     }
 

@@ -184,7 +184,10 @@ public final class Follower {
             now.addFirst(
                     "etcd rejects writes, because an aborted cut-over has left its alarm. Run 'paxoskv follow abort'");
         }
-        now.stream().filter(obstacle -> !found.contains(obstacle)).forEach(tasks::info);
+        // the copy of the users logs its own progress, and may have ended by now
+        now.stream()
+                .filter(obstacle -> !found.contains(obstacle) && !obstacle.equals(Obstacles.USERS_DIFFER))
+                .forEach(tasks::info);
         found = now;
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
 /** Finds what prevents a cut-over, apart from the state of the copy. */
 public record Obstacles(Source source, Target target, RestClient client) {
     static final Duration LONGEST_LAG = Duration.ofSeconds(1);
+    static final String USERS_DIFFER = "etcd's users, roles or authentication have changed, and are not copied yet";
 
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
 
@@ -45,7 +46,7 @@ public record Obstacles(Source source, Target target, RestClient client) {
                 .filter(alarm -> !source.isFence(alarm))
                 .forEach(alarm -> found.add("etcd has " + describe(alarm)));
         if (!UserCopy.version(source.store()).equals(UserCopy.version(target.store()))) {
-            found.add("etcd's users, roles or authentication have changed, and are not copied yet");
+            found.add(USERS_DIFFER);
         }
         return found;
     }

@@ -14,6 +14,7 @@ import dev.paxoskv.node.port.gateway.HttpPort;
 import dev.paxoskv.node.port.gateway.Probes;
 import dev.paxoskv.node.port.gateway.RestRelay;
 import dev.paxoskv.node.port.gateway.WebPageGuard;
+import dev.paxoskv.node.port.grpc.AbortDrain;
 import dev.paxoskv.node.port.grpc.CallLimits;
 import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.port.grpc.CountedCalls;
@@ -83,6 +84,7 @@ public final class EtcdServer {
     private final KnownHosts hosts;
     private final GrpcDoor door;
     private final Dismissal dismissal;
+    private final AbortDrain abortDrain;
     private @Nullable Running prepared;
     private @Nullable Running running;
     private boolean stopped;
@@ -123,7 +125,8 @@ public final class EtcdServer {
         this.tls = tls;
         this.audit = audit;
         this.hosts = hosts;
-        door = new GrpcDoor(services::isOut);
+        abortDrain = new AbortDrain(services.following()::abortedAttempts);
+        door = new GrpcDoor(services::isOut, abortDrain::accepted);
         dismissal = new Dismissal(services::isOut);
     }
 
@@ -261,7 +264,8 @@ public final class EtcdServer {
             CallLimits callLimits = new CallLimits(budgets, its.tls);
             LeaderRequirement leader =
                     new LeaderRequirement(() -> !its.services.status().leader().equals(Ballot.ZERO), workers);
-            GrpcGate gate = new GrpcGate(callLimits, leader, its.dismissal, its.tls, its.services.logins());
+            GrpcGate gate =
+                    new GrpcGate(callLimits, leader, its.dismissal, its.abortDrain, its.tls, its.services.logins());
             api = new EtcdApi(its.services, its.metrics, workers);
             List<ServerServiceDefinition> services = Stream.concat(
                             api.services(its.tls, limits.watchersOfConnection(), ports.serveRest()).stream()

@@ -4,12 +4,17 @@ import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** What the follower of an etcd needs. Only administrators may use it. */
 public final class Following {
+    /** The message with which a following cluster rejects writes and renewals. */
+    public static final String REJECTION = ErrorCode.FOLLOWING.message();
+
     private final Access access;
 
     /**
@@ -21,6 +26,16 @@ public final class Following {
 
     Following(Access access) {
         this.access = access;
+    }
+
+    /** The number of aborted cut-overs, as far as this node knows; empty if the cluster is live. */
+    public OptionalLong abortedAttempts() {
+        FollowState state = access.follow();
+        return switch (state.phase()) {
+            case LIVE -> OptionalLong.empty();
+            case FOLLOWING -> OptionalLong.of(state.attempt());
+            case SEALED -> OptionalLong.of(state.attempt() - 1);
+        };
     }
 
     public CompletableFuture<Status> status(RequestContext request) {

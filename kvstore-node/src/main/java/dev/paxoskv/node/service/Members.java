@@ -49,12 +49,16 @@ public final class Members {
      * like a write, because after an abort they would never find back to etcd.
      */
     public CompletableFuture<ClusterView> discover(RequestContext request, boolean confirmed) {
-        return view(request, confirmed).thenCompose(view -> {
-            FollowState state = access.follow();
-            return confirmed && !state.isLive() && state.finalRevision() != 0
-                    ? access.awaitLive(request).thenApply(_ -> view)
-                    : CompletableFuture.completedFuture(view);
-        });
+        boolean wasSwitching = isSwitching();
+        return view(request, confirmed)
+                .thenCompose(view -> confirmed && (wasSwitching || isSwitching())
+                        ? access.awaitLive(request).thenApply(_ -> view)
+                        : CompletableFuture.completedFuture(view));
+    }
+
+    private boolean isSwitching() {
+        FollowState state = access.follow();
+        return !state.isLive() && state.finalRevision() != 0;
     }
 
     /** Whether this node serves other machines without authentication. */

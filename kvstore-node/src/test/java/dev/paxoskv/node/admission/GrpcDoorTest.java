@@ -40,7 +40,7 @@ class GrpcDoorTest {
 
     private static ByteBuf received(ByteBuf sent, boolean isOut) {
         EmbeddedChannel channel = new EmbeddedChannel();
-        new GrpcDoor(() -> isOut).accepted(channel);
+        new GrpcDoor(() -> isOut, _ -> {}).accepted(channel);
         for (int i = 0; i < sent.readableBytes() && channel.isOpen(); i++) {
             channel.writeInbound(sent.copy(i, 1));
         }

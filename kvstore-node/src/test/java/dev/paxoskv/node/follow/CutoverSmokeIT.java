@@ -2,6 +2,7 @@ package dev.paxoskv.node.follow;
 
 import static dev.paxoskv.node.follow.StoreClient.delete;
 import static dev.paxoskv.node.follow.StoreClient.put;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,12 +22,19 @@ import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.etcdclient.Store;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,9 +55,9 @@ class CutoverSmokeIT {
             assertThat(stores.copy.keys()).hasSize(2).isEqualTo(stores.etcd.keys());
             assertThat(stores.copy.acceptsWrites()).isFalse();
             long last = stores.etcd.write(put("c", "last", 0));
-            assertThatThrownBy(() -> renew(stores.copy)).hasMessageContaining("this cluster follows");
 
             assertMonitorSeesABreach(stores, last);
+            assertAnAbortSendsClientsAway(stores);
             assertThat(discover(stores, TestCluster.PATIENCE)).isOne();
             assertStaysSealedBesideAClient(stores);
             assertThatThrownBy(() -> discover(stores, Duration.ofMillis(500)))
@@ -92,6 +100,60 @@ class CutoverSmokeIT {
                 Await.until("the disarming is seen", TestCluster.PATIENCE, current::isBroken);
             }
         }
+    }
+
+    private static void assertAnAbortSendsClientsAway(FollowedEtcd stores) throws IOException {
+        URI node = URI.create(stores.clientUrl());
+        try (Socket gateway = new Socket(node.getHost(), node.getPort())) {
+            gateway.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
+            CompletableFuture<Status> watch = openWatch(stores.copy);
+            SocketAddress first = connectionOf(stores.copy);
+            assertThatThrownBy(() -> renew(stores.copy)).hasMessageContaining("this cluster follows");
+            gateway.getOutputStream()
+                    .write("POST /v3/maintenance/status HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n{}"
+                            .getBytes(US_ASCII));
+            stores.cutOver(1, "false");
+            assertThat(connectionOf(stores.copy)).isEqualTo(first);
+            assertThat(watch).isNotDone();
+
+            stores.expect(0, "abort");
+            assertSentAway(stores.copy, watch, first);
+            assertThat(new String(gateway.getInputStream().readAllBytes(), US_ASCII))
+                    .startsWith("HTTP/1.1 200");
+        }
+
+        CompletableFuture<Status> watch = openWatch(stores.copy);
+        SocketAddress second = connectionOf(stores.copy);
+        assertThat(discover(stores, TestCluster.PATIENCE)).isOne();
+        assertThat(connectionOf(stores.copy)).as("a reader stays").isEqualTo(second);
+        assertThatThrownBy(() -> renew(stores.copy)).hasMessageContaining("this cluster follows");
+        assertSentAway(stores.copy, watch, second);
+    }
+
+    private static void assertSentAway(StoreClient client, CompletableFuture<Status> watch, SocketAddress old) {
+        assertThat(watch).succeedsWithin(TestCluster.PATIENCE).asString().contains("UNAVAILABLE", "was aborted");
+        assertThat(connectionOf(client)).isNotEqualTo(old);
+    }
+
+    private static CompletableFuture<Status> openWatch(StoreClient client) {
+        CompletableFuture<Status> end = new CompletableFuture<>();
+        client.channel
+                .newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT)
+                .start(
+                        new ClientCall.Listener<>() {
+                            @Override
+                            public void onClose(Status status, Metadata trailers) {
+                                end.complete(status);
+                            }
+                        },
+                        new Metadata());
+        return end;
+    }
+
+    private static SocketAddress connectionOf(StoreClient client) {
+        var call = client.channel.newCall(MaintenanceGrpc.getStatusMethod(), CallOptions.DEFAULT);
+        var _ = ClientCalls.blockingUnaryCall(call, StatusRequest.getDefaultInstance());
+        return Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
     }
 
     private static void assertNoticesARestart(FollowedEtcd stores, Path directory) throws IOException {

@@ -36,9 +36,8 @@ final class FollowAbortCommand extends TargetCommand {
                             + "; the cluster follows, and has removed its fences from etcd");
             if (found.isCopied()) {
                 console.err()
-                        .println(
-                                "warning: --switch may have run. Make sure that all clients use etcd:"
-                                        + " close their connections to this cluster, and restart those that have discovered its members");
+                        .println("warning: --switch may have run. Make sure that all clients use etcd:"
+                                + " undo the switch, and restart those that have discovered this cluster's members");
             }
             source.alarms()
                     .forEach(alarm -> console.err().println("warning: etcd still has " + Obstacles.describe(alarm)));

@@ -49,12 +49,13 @@ final class FollowStatusCommand extends TargetCommand {
                     + status.getFinalRevision());
             lines.add("cut-over:    " + (isComplete(status) ? "complete" : "not complete"));
         } else if (status.getReportAgeMillis() >= 0) {
-            lines.add("etcd:        revision " + report.getSourceRevision() + ago(status.getReportAgeMillis()));
+            lines.add("etcd:        revision " + report.getSourceRevision() + ago(status.getReportAgeMillis())
+                    + " (the follower's last report)");
             lines.add("lag:         " + report.getLagMillis() + " ms");
         }
         if (status.getComparisonAgeMillis() >= 0) {
             lines.add("comparison:  equal at revision " + report.getComparedRevision()
-                    + ago(status.getComparisonAgeMillis()));
+                    + ago(status.getComparisonAgeMillis()) + " (by the follower)");
         }
         Obstacles.reported(status).forEach(obstacle -> lines.add("obstacle:    " + obstacle));
         Obstacles.warnings(status).forEach(warning -> lines.add("warning:     " + warning));

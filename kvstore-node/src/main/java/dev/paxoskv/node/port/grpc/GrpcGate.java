@@ -9,7 +9,13 @@ import io.grpc.ServerServiceDefinition;
 import java.util.stream.Stream;
 
 /** The checks of the {@link Gate} as interceptors: for gRPC on both ports, and for the JSON gateway. */
-public record GrpcGate(CallLimits limits, LeaderRequirement leader, Dismissal dismissal, NodeTls tls, Logins logins) {
+public record GrpcGate(
+        CallLimits limits,
+        LeaderRequirement leader,
+        Dismissal dismissal,
+        AbortDrain abortDrain,
+        NodeTls tls,
+        Logins logins) {
     /** Puts the checks before a service, up to the last one that it needs. */
     public ServerServiceDefinition guard(ServerServiceDefinition service, Gate.Check last) {
         return ServerInterceptors.interceptForward(
@@ -25,7 +31,7 @@ public record GrpcGate(CallLimits limits, LeaderRequirement leader, Dismissal di
             // a browser cannot speak gRPC, and the gateway's WebPageGuard runs before a request becomes a call
             case ORIGIN -> Stream.of();
             case CALLS -> Stream.of(limits);
-            case STANDING -> Stream.of(leader, dismissal);
+            case STANDING -> Stream.of(leader, dismissal, abortDrain);
             case CERTIFICATE -> Stream.of(new AuditedCalls(logins), tls.clientGuard());
             case LOGIN -> Stream.of(new Callers(logins));
         };

@@ -20,6 +20,7 @@ import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private Listener<Q> service = new Listener<>() {};
     private CredentialCheck.@Nullable Pass pass;
     private @Nullable RequestContext identified;
+    private @Nullable Consumer<Status> beforeClose;
     private boolean interrupting;
     private boolean completed;
     private volatile boolean closed;
@@ -112,6 +114,11 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         } finally {
             reject(status);
         }
+    }
+
+    /** Sets the one observer of the call's status. It must not block. */
+    synchronized void beforeClose(Consumer<Status> observer) {
+        beforeClose = observer;
     }
 
     /** Ends the call with an error, unless it is closed. Any thread. */
@@ -184,6 +191,9 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     public synchronized void close(Status status, Metadata trailers) {
         if (!closed) {
             closed = true;
+            if (beforeClose != null) {
+                beforeClose.accept(status);
+            }
             super.close(status, trailers);
         }
     }
