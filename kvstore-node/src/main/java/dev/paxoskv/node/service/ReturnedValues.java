@@ -58,7 +58,7 @@ final class ReturnedValues {
                 if (count == MOST_KEYS) {
                     long all = state.examinedKeys(Operation.Range.of(key, rangeEnd))
                             .orElse(count);
-                    return Math.clamp(bytes / count * Math.min(all, most), LARGE, LARGEST);
+                    return Math.clamp(bytes / count * Math.min(all, most), values ? LARGE : 0, LARGEST);
                 }
                 bytes += Cost.KEY + keys.key().length + (values ? keys.info().valueBytes() : 0);
             }
