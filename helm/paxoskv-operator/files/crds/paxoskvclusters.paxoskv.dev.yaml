@@ -1306,7 +1306,7 @@ spec:
                         type: object
                     type: object
                   securityContext:
-                    description: "The security context of the pods. By default, they run as user and group 10001. On OpenShift, the namespace decides. Fields that you leave out, such as fsGroup, keep their defaults, except runAsGroup if you set runAsUser."
+                    description: "The security context of the pods. By default, they run as user and group 10001. On OpenShift, the namespace decides. Other fields do not remove this default."
                     properties:
                       appArmorProfile:
                         properties:

@@ -9,6 +9,7 @@ import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -145,6 +146,12 @@ public record NodeStatus(
                 space,
                 current,
                 fenceId);
+    }
+
+    /** Why this node is out, as a word for programs; empty if it is not. */
+    public Optional<String> exclusionCause() {
+        return Optional.ofNullable(verdict.exclusion())
+                .map(out -> out.cause().name().toLowerCase(Locale.ROOT));
     }
 
     /** Whether this node serves at least stale reads. */

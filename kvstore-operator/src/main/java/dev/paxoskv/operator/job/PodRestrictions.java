@@ -44,18 +44,21 @@ public final class PodRestrictions {
 
     /**
      * The security context of a pod for which the spec may set some fields. Another user keeps the primary group that the
-     * container runtime gives it, because its access to an existing volume may depend on that.
+     * container runtime gives it, because its access to an existing volume may depend on that. Its
+     * volumes get one of its own ids, which a policy is more likely to admit.
      */
     public static PodSecurityContext ofPod(@Nullable PodSecurityContext given, boolean assignsUsers) {
         PodSecurityContext strictest = ofPod(assignsUsers);
         if (given == null) {
             return strictest;
         }
+        Long group = Objects.requireNonNullElse(
+                given.getRunAsGroup(), Objects.requireNonNullElse(given.getRunAsUser(), USER));
         boolean defaultUser = given.getRunAsUser() == null;
         return new PodSecurityContextBuilder(given)
                 .withRunAsUser((defaultUser ? strictest : given).getRunAsUser())
                 .withRunAsGroup((defaultUser && given.getRunAsGroup() == null ? strictest : given).getRunAsGroup())
-                .withFsGroup((given.getFsGroup() == null ? strictest : given).getFsGroup())
+                .withFsGroup(given.getFsGroup() != null || assignsUsers ? given.getFsGroup() : group)
                 .withRunAsNonRoot(Objects.requireNonNullElse(given.getRunAsNonRoot(), true))
                 .withSeccompProfile(
                         Objects.requireNonNullElse(given.getSeccompProfile(), strictest.getSeccompProfile()))

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class StalledCondition {
     static final String TYPE = "Stalled";
 
-    private record Problem(String reason, @Nullable Long generation) {}
+    private record Problem(
+            String reason, String subject, @Nullable Long generation) {}
 
     private final Timers<Problem> timers = new Timers<>();
 
@@ -31,25 +33,28 @@ final class StalledCondition {
         Map<Problem, Duration> ages = timers.update(
                 found.cluster().getMetadata().getUid(),
                 stalls.stream()
-                        .map(stall -> new Problem(stall.reason(), generation))
+                        .map(stall -> new Problem(stall.reason(), stall.subject(), generation))
                         .toList(),
                 now);
         Duration timeout = Observer.readyTimeout(found.cluster());
-        Predicate<Problem> lasts =
-                problem -> ages.getOrDefault(problem, Duration.ZERO).compareTo(timeout) > 0 || isReported(problem, old);
+        Predicate<Stall> lasts =
+                stall -> ages.getOrDefault(new Problem(stall.reason(), stall.subject(), generation), Duration.ZERO)
+                                .compareTo(timeout)
+                        > 0;
         ConditionList conditions = new ConditionList(old.conditions(), generation, now);
         Optional<Condition> stalled = stalls.stream()
-                .filter(stall -> stall.isCertain() || lasts.test(new Problem(stall.reason(), generation)))
+                .filter(stall -> stall.isCertain() || lasts.test(stall) || isReported(stall, generation, old))
                 .findFirst()
                 .map(stall -> conditions.set(TYPE, true, stall.reason(), stall.text()));
         return Stream.concat(others.stream(), stalled.stream()).toList();
     }
 
     /** The condition outlives a restart of the operator. */
-    private static boolean isReported(Problem problem, PaxosKVClusterStatus old) {
+    private static boolean isReported(Stall stall, @Nullable Long generation, PaxosKVClusterStatus old) {
         return old.conditions() != null
                 && old.conditions().stream()
                         .anyMatch(known -> known.getType().equals(TYPE)
-                                && problem.equals(new Problem(known.getReason(), known.getObservedGeneration())));
+                                && known.getMessage().equals(stall.text())
+                                && Objects.equals(known.getObservedGeneration(), generation));
     }
 }

@@ -9,6 +9,9 @@ import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Action.Why;
 import dev.paxoskv.operator.plan.ClaimView;
 import dev.paxoskv.operator.plan.ClusterObservation;
+import dev.paxoskv.operator.plan.Membership;
+import dev.paxoskv.operator.plan.Memory;
+import dev.paxoskv.operator.plan.NodeReport;
 import dev.paxoskv.operator.plan.PodView;
 import dev.paxoskv.operator.plan.RestoreJob;
 import dev.paxoskv.operator.plan.SetView;
@@ -44,8 +47,12 @@ final class Stalls {
         if (rejection != null) {
             return List.of(Stall.certain(rejection.reason(), kubectl.edit(rejection.text())));
         }
-        if (seen.intent().paused() || found.hasNewSet() || found.outcome().result() == Outcome.Result.DONE) {
+        if (seen.intent().paused()) {
             return List.of();
+        }
+        if (found.hasNewSet() || found.outcome().result() == Outcome.Result.DONE) {
+            return Stream.concat(certificate().stream(), new ExcludedMembers(found).stall().stream())
+                    .toList();
         }
         return Stream.of(
                         stop(),
@@ -56,6 +63,7 @@ final class Stalls {
                         job(),
                         degraded(),
                         unstartedPod(),
+                        learner(),
                         reported("UsersNotApplied", "edit pkv " + name),
                         reported("ClassesNotApplied", "edit pkv " + name),
                         reported("ArchiverDown", "describe deployment " + Names.archiver(name)),
@@ -115,8 +123,11 @@ final class Stalls {
             case STALLED -> Optional.of(Stall.certain(reason, kubectl.advise(text, describe("statefulset,pods"))));
             case MANUAL -> Optional.of(Stall.possible(reason, kubectl.advise(text, manualStep())));
             case UNSAFE -> Optional.of(Stall.possible(reason, kubectl.advise(text, describe("pods"))));
-            case STORAGE_REJECTED, RESIZING ->
-                Optional.of(Stall.possible(reason, kubectl.advise(text, describe("pvc"))));
+            case RECOVERING ->
+                Optional.ofNullable(seen.memory().recovery())
+                        .filter(begun -> begun.stage() == Memory.Stage.SERVING)
+                        .map(_ -> Stall.possible(reason, kubectl.advise(text, describe("pods,pvc"))));
+            case STORAGE_REJECTED -> Optional.of(Stall.possible(reason, kubectl.advise(text, describe("pvc"))));
             default -> Optional.empty();
         };
     }
@@ -162,12 +173,43 @@ final class Stalls {
     private Optional<Stall> degraded() {
         boolean atWork = found.action() instanceof Action.Wait wait && AT_WORK.contains(wait.why());
         return conditions.stream()
-                .filter(condition -> !atWork
-                        && condition.getType().equals("Degraded")
+                .filter(condition -> condition.getType().equals("Degraded")
                         && condition.getStatus().equals("True"))
+                .filter(condition ->
+                        !atWork || !Set.of("MemberDown", "QuorumLost").contains(condition.getReason()))
                 .findFirst()
                 .map(condition ->
-                        Stall.possible(condition.getReason(), advice(condition.getReason(), condition.getMessage())));
+                        Stall.possible(condition.getReason(), advice(condition.getReason(), condition.getMessage())))
+                .map(stall -> stall.reason().equals("MemberDown") ? stall.about(readyPods()) : stall);
+    }
+
+    /** Drains stop one member after the other, and the operator may never see all of them ready. */
+    private String readyPods() {
+        return seen.pods().stream()
+                .filter(PodView::ready)
+                .map(PodView::ordinal)
+                .toList()
+                .toString();
+    }
+
+    /** A learner may take any time while it advances. */
+    private Optional<Stall> learner() {
+        Membership membership = seen.membership();
+        for (PodView pod : seen.pods()) {
+            NodeReport report = pod.report();
+            if (membership != null
+                    && report != null
+                    && membership
+                            .member(report.memberId())
+                            .filter(member -> !member.voter() && !member.caughtUp())
+                            .isPresent()) {
+                String podName = Names.pod(name, pod.ordinal());
+                String cause = "the learner " + podName + " stays at log index " + report.appliedSlot();
+                return Optional.of(Stall.possible("CatchingUp", kubectl.advise(cause, "logs " + podName))
+                        .about(cause));
+            }
+        }
+        return Optional.empty();
     }
 
     private String advice(String reason, String text) {
@@ -201,7 +243,8 @@ final class Stalls {
                 .map(pod -> {
                     String podName = Names.pod(name, pod.ordinal());
                     String cause = podName + " does not answer" + (pod.trouble() == null ? "" : ": " + pod.trouble());
-                    return Stall.possible("MemberDown", kubectl.advise(cause, "describe pod " + podName));
+                    return Stall.possible("MemberDown", kubectl.advise(cause, "describe pod " + podName))
+                            .about(podName);
                 });
     }
 

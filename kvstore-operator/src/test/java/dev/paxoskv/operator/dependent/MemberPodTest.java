@@ -73,7 +73,11 @@ class MemberPodTest {
                 pod("podTemplate: {securityContext: {runAsUser: 2000}}", PLAIN).getSecurityContext();
         assertThat(given.getRunAsUser()).isEqualTo(2000);
         assertThat(given.getRunAsGroup()).isNull();
-        assertThat(given.getFsGroup()).isEqualTo(10_001);
+        assertThat(given.getFsGroup()).isEqualTo(2000);
+        assertThat(pod("podTemplate: {securityContext: {runAsUser: 2000, runAsGroup: 3000}}", PLAIN)
+                        .getSecurityContext()
+                        .getFsGroup())
+                .isEqualTo(3000);
         assertThat(given.getRunAsNonRoot()).isTrue();
         assertThat(given.getSeccompProfile().getType()).isEqualTo("RuntimeDefault");
     }

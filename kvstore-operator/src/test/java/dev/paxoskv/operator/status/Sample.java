@@ -60,6 +60,8 @@ final class Sample {
     Setbacks setbacks = Setbacks.NONE;
     StalledCondition stalled = new StalledCondition();
     long generation = 1;
+    int learner = -1;
+    long applied = 1;
     private PaxosKVClusterStatus status = PaxosKVClusterStatus.NONE;
     boolean quorum = true;
     boolean hasRun = true;
@@ -71,7 +73,7 @@ final class Sample {
     }
 
     void ready(int ordinal, String uid) {
-        NodeReport report = new NodeReport("m" + ordinal, CLUSTER_ID, true, 1, List.of(), null);
+        NodeReport report = new NodeReport("m" + ordinal, CLUSTER_ID, true, applied, List.of(), null);
         pods.put(
                 ordinal,
                 new PodView(ordinal, uid, true, false, false, false, false, false, TlsStage.OFF, null, report));
@@ -174,7 +176,8 @@ final class Sample {
 
     private Membership membership() {
         List<Membership.Member> members = IntStream.range(0, voters)
-                .mapToObj(ordinal -> new Membership.Member("m" + ordinal, ordinal, true, true, ordinal == 0))
+                .mapToObj(ordinal -> new Membership.Member(
+                        "m" + ordinal, ordinal, ordinal != learner, ordinal != learner, ordinal == 0))
                 .toList();
         return new Membership(CLUSTER_ID, 1, true, members, Set.of());
     }

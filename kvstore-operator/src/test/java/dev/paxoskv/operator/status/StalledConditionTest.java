@@ -11,6 +11,7 @@ import dev.paxoskv.operator.status.Sample.State;
 import dev.paxoskv.operator.users.UserKeeper;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -114,5 +115,34 @@ class StalledConditionTest {
         sample.storageClass = new ClaimClass("slow", "slow");
         assertThat(afterMinutes(11, new Action.Wait(Why.MANUAL, "why")))
                 .endsWith("kubectl -n shop annotate --overwrite pkv demo paxoskv.dev/replace=m2");
+    }
+
+    @Test
+    void drainsOfOneMemberAfterTheOtherDoNotAddUp() {
+        for (int ordinal = 0; ordinal < 3; ordinal++) {
+            sample.notReady(ordinal, "new", State.STUCK, null);
+            assertThat(afterMinutes(6, WAIT)).isEmpty();
+            sample.ready(ordinal, "new");
+        }
+    }
+
+    @Test
+    void learnerStallsOnlyWithoutProgress() {
+        Action wait = new Action.Wait(Why.CATCHING_UP, "waiting");
+        sample.learner = 2;
+        assertThat(afterMinutes(11, wait)).startsWith("CatchingUp").endsWith("logs demo-2");
+        sample.applied++;
+        sample.ready(2, "old");
+        assertThat(afterMinutes(9, wait)).isEmpty();
+        sample.withoutSpace = List.of(2);
+        assertThat(afterMinutes(11, wait)).startsWith("VolumeFull");
+    }
+
+    @Test
+    void stepOfTheOperatorHidesNoMemberThatIsOut() {
+        sample.out(2, Exclusion.ROLLED_BACK, State.YOUNG);
+        Outcome done = new Outcome(Outcome.Result.DONE, "", null);
+        assertThat(sample.find(new Action.TransferLeader(1, "m1"), done, "Stalled"))
+                .isPresent();
     }
 }

@@ -54,8 +54,7 @@ public record PodTemplateSpec(
         @Nullable String serviceAccountName,
 
         @JsonPropertyDescription("The security context of the pods. By default, they run as user and group 10001. On "
-                + "OpenShift, the namespace decides. Fields that you leave out, such as fsGroup, keep their defaults, "
-                + "except runAsGroup if you set runAsUser.")
+                + "OpenShift, the namespace decides. Other fields do not remove this default.")
         @Nullable PodSecurityContext securityContext,
 
         @JsonPropertyDescription(

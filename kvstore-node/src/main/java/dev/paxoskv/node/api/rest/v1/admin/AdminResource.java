@@ -34,7 +34,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -84,9 +83,7 @@ public class AdminResource {
                 view.featureLevel(),
                 version,
                 services.overview().placements().own(),
-                Optional.ofNullable(node.verdict().exclusion())
-                        .map(out -> ClusterJson.lowerCase(out.cause()))
-                        .orElse(null));
+                node.exclusionCause().orElse(null));
     }
 
     /** Returns this node's role in the newest configuration that it knows, unless it has learned of its removal. */
