@@ -76,9 +76,9 @@ spec:
             httpGet: {path: /livez, port: metrics}
             timeoutSeconds: 5
             failureThreshold: 6
-          # Clients must reach a full or fenced cluster to end that state.
+          # Unlike /readyz, this waits for REST, which the command line uses, and passes in a fenced cluster.
           readinessProbe:
-            httpGet: {path: "/health?exclude=NOSPACE&exclude=CORRUPT", port: metrics}
+            httpGet: {path: /q/health/ready, port: client, scheme: {{ include "paxoskv-etcd.scheme" .Values.auth.client | upper }}}
             periodSeconds: 2
             timeoutSeconds: 5
           # New connections arrive until each node has removed the pod from the Service.

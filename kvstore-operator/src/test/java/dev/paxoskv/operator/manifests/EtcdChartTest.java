@@ -38,6 +38,12 @@ class EtcdChartTest {
                 .hasToString("{\"demo-etcd-client\":\"true\"}");
     }
 
+    @Test
+    void aPodIsReadyOnlyWhenItsClientPortServesRest() throws IOException {
+        assertThat(members(everything()).findPath("readinessProbe").path("httpGet"))
+                .isEqualTo(Manifests.values("{path: /q/health/ready, port: client, scheme: HTTPS}"));
+    }
+
     /** Argo CD renders the chart again for each comparison. */
     @Test
     void generatesNothing() throws IOException {
