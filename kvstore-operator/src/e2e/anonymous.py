@@ -1,7 +1,7 @@
 """Reads and writes without a login, and without a pause, at the members and the Service of a cluster.
 
-It runs in a pod. Each line of its input has an address. At the end of the input, it prints how often each address gave
-each answer.
+It runs in a pod. Each line of its input has an address, and after a space a port if only that one serves clients. At
+the end of the input, it prints how often each address gave each answer.
 """
 
 from __future__ import annotations
@@ -26,7 +26,8 @@ def ask(address: str, answers: Counter[str], stop: threading.Event) -> None:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False  # the cluster has no authority yet
     context.verify_mode = ssl.CERT_NONE
-    ports = {port: http.client.HTTPSConnection(address, port, timeout=2, context=context) for port in (4000, 5000)}
+    host, _, only = address.partition(" ")
+    ports = {n: http.client.HTTPSConnection(host, int(only or n), timeout=2, context=context) for n in (4000, 5000)}
     for port, method, path, body in itertools.takewhile(lambda _: not stop.is_set(), itertools.cycle(REQUESTS)):
         try:
             ports[port].request(method, path, body)
@@ -43,7 +44,7 @@ def main() -> None:
     answers: dict[str, Counter[str]] = {}
     stop, clients = threading.Event(), []
     print("waiting", flush=True)
-    for address in map(str.strip, sys.stdin):
+    for address in map(str.rstrip, sys.stdin):
         if address[:1].isdigit() and address not in answers:
             answers[address] = Counter()
             clients.append(threading.Thread(target=ask, args=(address, answers[address], stop)))

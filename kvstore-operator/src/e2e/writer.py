@@ -2,6 +2,7 @@
 
 It runs in a pod. The first line of its input has the host, the credentials and the seconds between the writes of a
 client. The second one has the addresses of the members, and ends the writes.
+An address can end with a port, and the credentials can have a token instead of a certificate.
 It prints "writing" when each client has written, and at the end a report.
 """
 
@@ -21,12 +22,20 @@ from collections.abc import Iterable
 CLIENTS = 12  # so that each member is likely to get a connection from the Service
 TIMEOUT = 2
 LONGEST_RUN = 3600
+HEADERS: dict[str, str] = {}
+
+
+class Connection(http.client.HTTPSConnection):
+    default_port = 4000
 
 
 def login(secret: dict[str, str]) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(cadata=secret["ca.crt"])
     context.check_hostname = False  # members are read by their addresses
+    if "token" in secret:
+        HEADERS["Authorization"] = f"Bearer {secret['token']}"
+        return context
     with tempfile.NamedTemporaryFile("w") as file:
         print(secret["tls.crt"], secret["tls.key"], sep="\n", file=file, flush=True)
         context.load_cert_chain(file.name)
@@ -42,7 +51,7 @@ class Client(threading.Thread):
 
     def __init__(self, host: str, context: ssl.SSLContext, prefix: str, interval: float, stop: threading.Event) -> None:
         super().__init__(daemon=True)
-        self.connection = http.client.HTTPSConnection(host, 4000, timeout=TIMEOUT, context=context)
+        self.connection = Connection(host, timeout=TIMEOUT, context=context)
         self.prefix, self.interval, self.stop = prefix, interval, stop
         self.revisions: dict[str, str] = {}
         self.times: list[float] = []
@@ -59,7 +68,7 @@ class Client(threading.Thread):
 
     def put(self, key: str) -> str | None:
         try:
-            self.connection.request("PUT", f"/api/v1/kv/{key}", value_of(key))
+            self.connection.request("PUT", f"/api/v1/kv/{key}", value_of(key), HEADERS)
             response = self.connection.getresponse()
             response.read()
         except (OSError, http.client.HTTPException) as error:
@@ -73,10 +82,10 @@ class Client(threading.Thread):
 
 def stored(address: str, context: ssl.SSLContext, prefix: str) -> dict[str, str]:
     """The revision of each key that has the right value on this member."""
-    connection = http.client.HTTPSConnection(address, 4000, timeout=30, context=context)
+    connection = Connection(address, timeout=30, context=context)
     query, found = {"prefix": prefix}, {}
     while True:
-        connection.request("GET", "/api/v1/kv?" + urllib.parse.urlencode(query))
+        connection.request("GET", "/api/v1/kv?" + urllib.parse.urlencode(query), headers=HEADERS)
         response = connection.getresponse()
         page = json.load(response)
         if response.status != 200:

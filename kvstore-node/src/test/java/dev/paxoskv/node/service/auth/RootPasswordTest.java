@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.User;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +91,12 @@ class RootPasswordTest {
     }
 
     @Test
+    void theSettingClosesTheNodeAndNeedsAUsableFile() throws IOException {
+        assertThat(configWith(file("a", "secret")).tokens().loginRequired()).isTrue();
+        assertThatThrownBy(() -> configWith(file("a", ""))).hasMessageContaining("on one line");
+    }
+
+    @Test
     void readsOneLine() throws IOException {
         for (String text : List.of(" pä:ss ", " pä:ss \n", "\uFEFF pä:ss \r\n\r\n")) {
             assertThat(RootPassword.read(file("a", text))).isEqualTo(" pä:ss ");
@@ -108,6 +118,14 @@ class RootPasswordTest {
         rules.check(new Operation.ChangePassword("alice", new byte[1]));
         rules.check(new Operation.SwitchAuth(true));
         new RequiredLogin(true, false).check(ofRoot);
+    }
+
+    private static NodeConfig configWith(Path file) {
+        Map<String, String> settings = Map.of("paxoskv.login.root-password-file", file.toString());
+        return NodeConfig.read(
+                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(settings, "test", 100)),
+                Map.of(),
+                _ -> {});
     }
 
     private RootPassword start(String name, String password) throws IOException {
