@@ -103,10 +103,25 @@ final class Restoring {
                     "the claim for the backup was deleted during the restore: delete this resource,"
                             + " and create it again"));
         }
+        if (waitsForPreviousClass(now, claim)) {
+            return Optional.of(new Stop(
+                    Trouble.STORAGE_CLASS,
+                    "the claim of the restore still waits for a volume of the previous storage class: delete this resource,"
+                            + " which has no data yet, and create it again"));
+        }
         return now.pods().isEmpty()
                 ? Optional.of(
                         work(now.restoreJob(), claim, recorded, now.intent().deleteClaims()))
                 : ClusterState.waitFor(Why.RESTORING, "waiting until the pods with this name have stopped");
+    }
+
+    /** The recorded claim cannot be replaced. Some classes provide its volume only after the job has started. */
+    private static boolean waitsForPreviousClass(ClusterState now, ClaimView claim) {
+        RestoreJob job = now.restoreJob();
+        return job != null
+                && job.stage() == RestoreJob.Stage.RUNNING
+                && claim.size().blank()
+                && claim.storageClass().isSuperseded(now.intent().storageClass());
     }
 
     private static Action work(@Nullable RestoreJob job, ClaimView claim, RestoreRecord recorded, boolean owned) {

@@ -27,7 +27,7 @@ final class StorageMigration {
 
     private StorageMigration() {}
 
-    /** Gives the class to all future voters. It precedes {@link Joining}, which may wait forever for a wrong volume. */
+    /** Gives class and size to all future voters. It precedes {@link Joining}, which may wait forever for a wrong volume. */
     static Optional<Action> futureVoters(ClusterState now) {
         if (now.intent().frozen()) {
             return Optional.empty();
@@ -36,9 +36,21 @@ final class StorageMigration {
                 .or(() -> now.claims().stream()
                         .filter(claim -> claim.ordinal() < now.intent().replicas() && !claim.deleting())
                         .filter(claim ->
-                                claim.storageClass().isSuperseded(now.intent().storageClass()))
+                                claim.storageClass().isSuperseded(now.intent().storageClass())
+                                        || staysTooSmall(now, claim))
                         .flatMap(claim -> abandon(now, claim).stream())
-                        .findFirst());
+                        .findFirst()
+                        .map(step ->
+                                now.existingSet().storageBytes() == now.intent().storageBytes()
+                                        ? step
+                                        : Storage.recreateSet(now)));
+    }
+
+    /** A new member cannot catch up if the data does not fit, and its class may allow a larger size only for new claims. */
+    private static boolean staysTooSmall(ClusterState now, ClaimView claim) {
+        return claim.size().requestedBytes() < now.intent().storageBytes()
+                && now.intent().setbacks().growth().containsKey(claim.ordinal())
+                && now.membership().at(claim.ordinal()).filter(Member::caughtUp).isEmpty();
     }
 
     static Optional<Action> template(ClusterState now) {
@@ -52,11 +64,15 @@ final class StorageMigration {
     private static Optional<Action> abandon(ClusterState now, ClaimView claim) {
         Optional<Member> member = now.membership().at(claim.ordinal());
         if (member.isPresent()) {
-            return member.filter(any -> !any.voter()).map(learner -> Leaving.next(now, learner, TEXT));
+            return member.filter(any -> !any.voter())
+                    .map(learner -> Leaving.next(now, learner, "its volume has another size or class"));
         }
         return claim.memberId() == null && claim.clusterId() == null
                 ? Optional.of(new DeleteClaim(
-                        claim.ordinal(), claim.uid(), claim.version(), TEXT + " before a member used it"))
+                        claim.ordinal(),
+                        claim.uid(),
+                        claim.version(),
+                        "it has another size or class, and no member used it"))
                 : Optional.empty();
     }
 

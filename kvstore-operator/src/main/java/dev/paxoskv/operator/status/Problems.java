@@ -123,7 +123,9 @@ final class Problems {
                 .filter(claim -> claim.storageClass().isTolerated(seen.intent().storageClass()))
                 .map(ClaimView::ordinal)
                 .toList();
-        return other.isEmpty()
+        boolean changeBegins = seen.set() != null
+                && !seen.set().storageClass().equals(seen.intent().storageClass());
+        return other.isEmpty() || changeBegins
                 ? Optional.empty()
                 : Optional.of(
                         "these claims keep another storage class until you replace their members: " + claims(other));

@@ -98,7 +98,9 @@ final class Stalls {
                         ? describe("pvc")
                         : kubectl.patch("{\"recovery\":{\"deleteOtherVolumes\":true}}");
             case STORAGE_CLASS ->
-                seen.intent().replicas() == 1 ? "scale pkv " + name + " --replicas=3" : describe("pvc,pods");
+                seen.intent().replicas() == 1 && seen.membership() != null
+                        ? "scale pkv " + name + " --replicas=3"
+                        : describe("pvc,pods");
             case NODE_UNREACHABLE -> describe("pods");
             case FOREIGN_CLAIM -> "get pvc --show-labels";
         };

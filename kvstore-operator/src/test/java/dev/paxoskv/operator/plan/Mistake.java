@@ -160,7 +160,7 @@ enum Mistake {
     RECOVERY_OF_A_SERVING_CLUSTER(rules -> {
         List<Rule> changed = new ArrayList<>(rules);
         changed.set(
-                2,
+                Place.RECOVERY.index,
                 now -> now.intent().recovery() != null
                                 && !now.hasMembership()
                                 && now.memory().recovery() == null
@@ -216,15 +216,16 @@ enum Mistake {
     /** The indexes of the planner's rules, because method references cannot be compared. */
     private enum Place {
         URGENT_STORAGE(1),
-        RESTORE(6),
-        MISSING_SET(7),
-        BOOTSTRAP(8),
-        NO_QUORUM(9),
-        MEMBER_WITHOUT_POD(10),
-        LOST_DISK(11),
-        UNMARKED_CLAIM(12),
-        LEARNERS(14),
-        OUTSIDERS(15);
+        RECOVERY(3),
+        RESTORE(7),
+        MISSING_SET(8),
+        BOOTSTRAP(9),
+        NO_QUORUM(10),
+        MEMBER_WITHOUT_POD(11),
+        LOST_DISK(12),
+        UNMARKED_CLAIM(13),
+        LEARNERS(15),
+        OUTSIDERS(16);
 
         private final int index;
 

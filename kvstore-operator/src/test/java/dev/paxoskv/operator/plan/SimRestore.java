@@ -108,7 +108,12 @@ final class SimRestore {
                 .forEach(cluster -> haveRun.add(cluster.id));
         Job now = job;
         Claim claim = world.kube.claims.get(0);
-        if (now != null && now.stage == Stage.RUNNING && claim != null && !claim.nodeGone && --now.ticks <= 0) {
+        if (now != null
+                && now.stage == Stage.RUNNING
+                && claim != null
+                && claim.capacity > 0
+                && !claim.nodeGone
+                && --now.ticks <= 0) {
             end(now, claim);
         }
     }

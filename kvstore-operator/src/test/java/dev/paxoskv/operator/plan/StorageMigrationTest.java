@@ -227,4 +227,29 @@ class StorageMigrationTest {
         pod(1).probeFails = true;
         assertThat(operator().decide(0).action()).isInstanceOf(Action.Wait.class);
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replacesTooSmallVolumeOfLearnerOnlyIfItCannotGrow(boolean grows) {
+        settle();
+        world.storageClass = "fast";
+        operator()
+                .reconcileUntil(
+                        () -> classes().contains("fast") && cluster().at(2).isPresent());
+        pod(2).claim.needed = 20;
+        world.storage = 20;
+        world.setbacks = grows ? Setbacks.NONE : new Setbacks(Map.of(2, "no"), false);
+        assertThat(settle()).isEqualTo(IDLE);
+        assertThat(cluster().removed).hasSize(grows ? 3 : 4);
+    }
+
+    @Test
+    void restoreSaysThatItCannotUseTheCorrectedClass() {
+        world.restores = true;
+        world.storageClass = SimKube.MISSING_CLASS;
+        operator().reconcileUntil(() -> !classes().isEmpty());
+        Objects.requireNonNull(world.kube.claims.get(0)).request(SimKube.MISSING_CLASS);
+        assertThat(settle()).isInstanceOf(Action.Wait.class);
+        assertThat(change("fast")).isInstanceOf(Action.Stop.class).asString().contains("create it again");
+    }
 }
