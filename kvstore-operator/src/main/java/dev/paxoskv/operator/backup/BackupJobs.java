@@ -7,6 +7,7 @@ import dev.paxoskv.operator.dependent.SnapshotStore;
 import dev.paxoskv.operator.job.Access;
 import dev.paxoskv.operator.job.CommandJob;
 import dev.paxoskv.operator.job.CommandPod;
+import dev.paxoskv.operator.job.NetworkWait;
 import dev.paxoskv.operator.job.Runner;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -98,7 +99,7 @@ public final class BackupJobs {
             command.addAll(Access.LOGIN_OPTIONS);
         }
         Access access = tls ? store.access().withLogin(Names.rootTls(cluster)) : store.access();
-        return job(saveName(), "backup", runner, access, command, seconds);
+        return NetworkWait.before(job(saveName(), "backup", runner, access, command, seconds), cluster, tls);
     }
 
     Job delete(Runner runner) {

@@ -129,7 +129,7 @@ public record JobProgress(End end, String text) {
         return pod.getStatus() == null ? Stream.empty() : pod.getStatus().getContainerStatuses().stream();
     }
 
-    /** The operator's jobs have none, but a service mesh may add some. */
+    /** Those of {@link NetworkWait} and of a service mesh. */
     private static Stream<ContainerStatus> initContainers(Pod pod) {
         return pod.getStatus() == null ? Stream.empty() : pod.getStatus().getInitContainerStatuses().stream();
     }
