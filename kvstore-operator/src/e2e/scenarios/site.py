@@ -12,6 +12,7 @@ from .store import TOOLS, Store, is_ready
 
 OPERATOR = "paxoskv-system"
 CHART = "helm/paxoskv-operator"
+IMAGES = "ghcr.io/paxoskv"
 BUCKET = {"bucket": "backups", "region": "us-east-1", "credentialsSecret": "s3", "endpoint": f"http://s3.{TOOLS}:8333"}
 
 
@@ -24,8 +25,9 @@ def version_of(checkout: Path) -> str:
 
 
 class Site:
-    def __init__(self, kube: Kube, driver: Path, native: bool, release: Path | None) -> None:
+    def __init__(self, kube: Kube, driver: Path, native: bool, release: Path | None, release_images: str) -> None:
         self.kube, self.driver, self.native, self.release = kube, driver, native, release
+        self.release_images = release_images
         self.namespaces: list[str] = []
         self.shared: Store | None = None
         self.foreign_operator = False  # whether the blocks of the manual have installed one
@@ -78,7 +80,8 @@ class Site:
     def install_operator(self, checkout: Path) -> None:
         if self.foreign_operator:
             self.remove_operator()
-        options = ("--namespace", OPERATOR, "--create-namespace", "--reset-then-reuse-values")
+        image = f"--set=image.repository={IMAGES if checkout == ROOT else self.release_images}/paxoskv-operator"
+        options = ("--namespace", OPERATOR, "--create-namespace", "--reset-then-reuse-values", image)
         self.kube.run("helm", "upgrade", "--install", "paxoskv-operator", checkout / CHART, *options)
         self.kube.within(OPERATOR)("rollout", "status", "deployment/paxoskv-operator")
         say(f"the operator {version_of(checkout)} runs")
@@ -100,6 +103,8 @@ class Site:
         """A release always runs on the JVM."""
         native = self.native and checkout == ROOT
         runtime: Json = {"image": {"variant": "Native"}} if native else {"jvmOptions": ["-XX:TieredStopAtLevel=1"]}
+        if checkout != ROOT:
+            runtime["image"] = {"repository": f"{self.release_images}/paxoskv"}
         base = {"version": version_of(checkout), "storage": {"size": "512Mi"}}
         kube.create(custom("PaxosKVCluster", "demo", {**base, **runtime, **spec}))
 
