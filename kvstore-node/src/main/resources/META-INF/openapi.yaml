@@ -2372,6 +2372,67 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+  /api/v1/admin/follow:
+    get:
+      tags:
+        - Admin
+      operationId: getFollowProgress
+      summary: Show how far the move from an etcd is
+      description: A linearizable read. A cluster that has never followed is live, with the attempt 0.
+      responses:
+        '200':
+          description: The progress
+          content:
+            application/json:
+              schema:
+                type: object
+                title: FollowProgress
+                required:
+                  - phase
+                  - attempt
+                  - final_revision
+                  - disarmed
+                  - holds_leases
+                  - revision
+                  - lag_millis
+                  - report_age_millis
+                  - compared_revision
+                  - failure
+                  - obstacles
+                properties:
+                  phase:
+                    type: string
+                    description: following, sealed or live
+                  attempt:
+                    type: string
+                    description: The number of cut-overs that have begun
+                  final_revision:
+                    type: string
+                    description: The last revision of the fenced etcd, or 0
+                  disarmed:
+                    type: boolean
+                  holds_leases:
+                    type: boolean
+                  revision:
+                    type: string
+                  lag_millis:
+                    type: string
+                  report_age_millis:
+                    type: string
+                    description: The time since a follower has reported, or -1
+                  compared_revision:
+                    type: string
+                  failure:
+                    type: string
+                    description: Why the copy is unusable, or empty
+                  obstacles:
+                    type: array
+                    items:
+                      type: string
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
   /api/v1/admin/hash:
     get:
       tags:

@@ -14,7 +14,7 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     private final RevisionCopy revisions;
     private final LeaseCopy leases;
     private final Observer observer;
-    private final SwitchScript script;
+    private final Consumer<Stage> clientSwitch;
     private final Duration maxPause;
     private final Duration timeout;
     private final Consumer<String> progress;
@@ -23,14 +23,14 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     public CutoverSteps(
             Obstacles obstacles,
             Observer observer,
-            SwitchScript script,
+            Consumer<Stage> clientSwitch,
             Duration maxPause,
             Duration timeout,
             Path workDirectory,
             Consumer<String> progress) {
         this.obstacles = obstacles;
         this.observer = observer;
-        this.script = script;
+        this.clientSwitch = clientSwitch;
         this.maxPause = maxPause;
         this.timeout = timeout;
         this.progress = progress;
@@ -94,7 +94,7 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
     public void switchClients(Stage copied) {
         revisions.disconnect(); // the watch would count as a client
         observer.signal().delayExit();
-        script.run(copied.finalRevision());
+        clientSwitch.accept(copied);
     }
 
     private static void refuse(List<String> found) {

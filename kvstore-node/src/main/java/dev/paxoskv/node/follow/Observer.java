@@ -78,6 +78,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
     private List<Running> running = List.of();
     private Duration patience = LONGEST_TRY;
     private boolean isConnected;
+    private boolean isRemoved;
     private @Nullable FenceMonitor monitor;
 
     public Observer(Source source, Target target, Settings settings, StopSignal signal, Consumer<String> progress) {
@@ -108,7 +109,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
             warn("a peer port of etcd is out of reach, so nothing can prove its stop."
                     + " If the switch stops etcd, add --assume-stopped");
         } else if (!settings.stop().isAssumed()) {
-            progress.accept("if the switch removes etcd's pods or machines, it needs --assume-stopped");
+            progress.accept("if --switch removes etcd's pods or machines, it needs --assume-stopped");
         }
         if (found.isEmpty() && !running.isEmpty() && !settings.assumesNoClients()) {
             metrics.clients(running, patience)
@@ -226,7 +227,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 voter(running).map(member -> source.at(member.store())).orElse(null),
                 running.stream().map(Running::name).toList(),
                 found.doubts().stream()
-                        .filter(doubt -> !settings.stop().covers(doubt))
+                        .filter(doubt -> !settings.stop().covers(doubt) && (!isRemoved || doubt.listens()))
                         .map(EtcdMembers.Doubt::text)
                         .toList());
     }
@@ -257,6 +258,16 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
         FollowException.refuse(
                 "this cluster does not answer at --client-address",
                 clientPath().problems(Set.of(ownId), patience.multipliedBy(4)));
+    }
+
+    /** Describes each address of the clients at which this cluster does not answer. */
+    List<String> tryClientAddress(Duration timeout) {
+        return clientPath().problems(Set.of(ownId), timeout);
+    }
+
+    /** From now on, members that are out of reach count as stopped. */
+    void assumeRemoved() {
+        isRemoved = true;
     }
 
     private ClientPath clientPath() {

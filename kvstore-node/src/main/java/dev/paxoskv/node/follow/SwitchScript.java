@@ -5,10 +5,11 @@ import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** The shell command that moves the clients. All its output goes to the error stream of this process. */
-public record SwitchScript(String command, Duration timeout) {
+public record SwitchScript(String command, Duration timeout) implements Consumer<Stage> {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./-]+");
 
     /** Finds a typing error before it can prolong a pause. Runs nothing of the command. */
@@ -23,9 +24,10 @@ public record SwitchScript(String command, Duration timeout) {
         }
     }
 
-    void run(long finalRevision) {
+    @Override
+    public void accept(Stage copied) {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec >&2; " + command);
-        shell.environment().put("FOLLOW_REVISION", Long.toString(finalRevision));
+        shell.environment().put("FOLLOW_REVISION", Long.toString(copied.finalRevision()));
         int exitCode = exitCode(shell);
         if (exitCode != 0) {
             throw new FollowException(Kind.FAILED, "--switch ended with exit code " + exitCode);

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -7,6 +8,7 @@ import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -40,6 +42,26 @@ public final class Following {
 
     public CompletableFuture<Status> status(RequestContext request) {
         return access.open(request, Consistency.LINEARIZABLE, Following::statusOf);
+    }
+
+    /** The part of the status that a program needs to direct a move. */
+    public CompletableFuture<FollowProgress> progress(RequestContext request) {
+        return status(request).thenApply(status -> {
+            FollowState state = status.state();
+            FollowOperation.Report report = state.report();
+            return new FollowProgress(
+                    state.phase().name().toLowerCase(Locale.ROOT),
+                    state.attempt(),
+                    state.finalRevision(),
+                    state.cutover().disarmed(),
+                    state.cutover().holdsLeases(),
+                    status.revision(),
+                    report.lagMillis(),
+                    report.millis() == 0 ? -1 : Math.max(0, System.currentTimeMillis() - report.millis()),
+                    report.comparedRevision(),
+                    report.failure(),
+                    report.obstacles());
+        });
     }
 
     /** Executes an operation, and completes with a status that includes it. */

@@ -76,6 +76,7 @@ class EveryCommandIT {
                 .containsOnly(
                         "node",
                         "local",
+                        "follow restore",
                         "follow run",
                         "follow status",
                         "follow cutover",

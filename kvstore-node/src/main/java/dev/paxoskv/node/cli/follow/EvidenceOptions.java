@@ -80,6 +80,10 @@ final class EvidenceOptions {
     @Mixin
     private StopOptions stop = new StopOptions();
 
+    boolean hasClientAddress() {
+        return !addresses.isEmpty();
+    }
+
     Observer.Settings settings(Console console, Store etcd, Target target) {
         boolean hasOwnAccess =
                 Stream.of(authorities, certificate, key, user, passwordFile).anyMatch(Objects::nonNull);

@@ -23,6 +23,7 @@ public final class FollowCommand {
     /** Creates the command with its subcommands. */
     public static CommandLine commandLine(Console console) {
         return new CommandLine(new FollowCommand())
+                .addSubcommand(new FollowRestoreCommand(console))
                 .addSubcommand(new FollowRunCommand(console))
                 .addSubcommand(new FollowStatusCommand(console))
                 .addSubcommand(new FollowCutoverCommand(console))

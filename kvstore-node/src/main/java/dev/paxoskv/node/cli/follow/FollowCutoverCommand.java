@@ -10,6 +10,7 @@ import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.follow.Cutover;
 import dev.paxoskv.node.follow.CutoverSteps;
+import dev.paxoskv.node.follow.ExternalSwitch;
 import dev.paxoskv.node.follow.FirstContact;
 import dev.paxoskv.node.follow.Observer;
 import dev.paxoskv.node.follow.Obstacles;
@@ -58,6 +59,12 @@ final class FollowCutoverCommand extends TargetCommand {
     private @Nullable String command;
 
     @Option(
+            names = "--external-switch",
+            description = "Instead of --switch, wait until another program has removed etcd,"
+                    + " and then pointed --client-address at this cluster.")
+    private boolean external;
+
+    @Option(
             names = "--switch-timeout",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
@@ -87,11 +94,20 @@ final class FollowCutoverCommand extends TargetCommand {
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout());
                 RestClient client = endpoints.connect()) {
             Source source = FirstContact.with(etcd, target);
+            if (external && target.stage().isFollowing()) {
+                ExternalSwitch.requireAllMembers(source);
+            }
             Obstacles obstacles = new Obstacles(source, target, client);
             try (Observer observer =
                             new Observer(source, target, evidence.settings(console, etcd, target), signal, progress);
                     CutoverSteps steps = new CutoverSteps(
-                            obstacles, observer, script, maxPause, endpoints.timeout(), work.path(), progress)) {
+                            obstacles,
+                            observer,
+                            external ? new ExternalSwitch(obstacles, observer, switchTimeout) : script,
+                            maxPause,
+                            endpoints.timeout(),
+                            work.path(),
+                            progress)) {
                 if (dryRun) {
                     return check(target.stage(), steps);
                 }
@@ -104,12 +120,17 @@ final class FollowCutoverCommand extends TargetCommand {
 
     private SwitchScript script() {
         requireSensible("--switch-timeout", switchTimeout);
-        if (command == null && !dryRun) {
+        if (external && (command != null || !evidence.hasClientAddress())) {
+            throw new CommandFailure(ExitCode.USAGE, "--external-switch needs --client-address, and excludes --switch");
+        }
+        if (command == null && !external && !dryRun) {
             throw new CommandFailure(
                     ExitCode.USAGE, "give --switch with a command that moves the clients, or --dry-run");
         }
         SwitchScript script = new SwitchScript(Objects.requireNonNullElse(command, "false"), switchTimeout);
-        script.check();
+        if (!external) {
+            script.check();
+        }
         return script;
     }
 

@@ -17,6 +17,7 @@ public final class ClusterCalls {
     public static final Call CONFIRMED_MEMBERS = Call.get(MEMBERS).flag("confirmed", true);
     public static final Call STATUS = Call.get(CLUSTER + "/status");
     public static final Call NODE_STATUS = Call.get("/api/v1/admin/status");
+    public static final Call FOLLOW = Call.get("/api/v1/admin/follow");
     public static final Call NODE_READY = Call.get("/q/health/ready");
     public static final Call LOAD = Call.get("/api/v1/usage");
     public static final Call SIZES = Call.get("/api/v1/usage/sizes");

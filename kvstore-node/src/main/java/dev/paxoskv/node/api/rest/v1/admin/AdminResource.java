@@ -10,6 +10,7 @@ import dev.paxoskv.client.internal.wire.AdminWire.Formed;
 import dev.paxoskv.client.internal.wire.AdminWire.Hash;
 import dev.paxoskv.client.internal.wire.AdminWire.Scrub;
 import dev.paxoskv.client.internal.wire.AdminWire.Status;
+import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
@@ -156,5 +157,12 @@ public class AdminResource {
                 .hash(context(http), target.consistency(), target.positive("revision", 0))
                 .thenApply(hash ->
                         new Hash(Parameters.hex(hash.value()), hash.revision(), hash.compactRevision(), member));
+    }
+
+    /** Returns how far the move from an etcd is. The read is linearizable. */
+    @GET
+    @Path("/follow")
+    public CompletionStage<FollowProgress> follow(RoutingContext http) {
+        return services.following().progress(Exchange.of(http).onlyReads().context());
     }
 }

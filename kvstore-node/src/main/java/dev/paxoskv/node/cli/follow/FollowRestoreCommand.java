@@ -1,0 +1,98 @@
+package dev.paxoskv.node.cli.follow;
+
+import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.WorkDirectory;
+import dev.paxoskv.node.cli.compare.SourceOptions;
+import dev.paxoskv.node.cli.offline.RestoreOptions;
+import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.etcdclient.StoreMember;
+import dev.paxoskv.node.snapshot.SnapshotException;
+import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code paxoskv follow restore}: {@code snapshot restore --follow} for places without etcd's tools. */
+@Command(
+        name = "restore",
+        description = "Download a snapshot of etcd, and restore it as a new cluster of one node that follows.",
+        footer = {
+            "",
+            "Example:",
+            "  paxoskv follow restore --source etcd1:2379 --data-dir data \\",
+            "      --name n1 --peer node-1:3000 --http node-1:4000 --grpc node-1:5000"
+        })
+final class FollowRestoreCommand implements Callable<Integer> {
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final Console console;
+
+    @Mixin
+    private SourceOptions source = new SourceOptions();
+
+    @Mixin
+    private WorkDirectory work = new WorkDirectory();
+
+    @Mixin
+    private RestoreOptions restore = new RestoreOptions();
+
+    FollowRestoreCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        restore.run(console, this::pass);
+        return ExitCode.OK;
+    }
+
+    private void pass(RestoreOptions.Reader reader) {
+        try (Store etcd = source.connect(console, LONGEST_SILENCE);
+                EtcdSnapshot snapshot = downloadPatiently(etcd)) {
+            if (etcd.access().user() != null && !snapshot.users().isEnabled()) {
+                throw new CommandFailure(
+                        ExitCode.CONFLICT,
+                        "etcd requires no login, so its copy would not either. Enable etcd's authentication, or give no password");
+            }
+            reader.follow(snapshot);
+        } catch (IOException | SnapshotException e) {
+            throw new CommandFailure(ExitCode.ERROR, "cannot use the snapshot of etcd: " + e.getMessage());
+        }
+    }
+
+    /** A network policy may admit a new pod only after a moment. */
+    private EtcdSnapshot downloadPatiently(Store etcd) {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return etcd.atAnyMember(this::download);
+            } catch (StoreFailure failure) {
+                if (!failure.isTransient() || System.nanoTime() - end > 0) {
+                    throw failure;
+                }
+                LockSupport.parkNanos(RETRY.toNanos());
+            }
+        }
+    }
+
+    private EtcdSnapshot download(StoreMember member) {
+        try (BufferedInputStream in = new BufferedInputStream(member.downloadSnapshot())) {
+            return EtcdSnapshot.copyOf(in, work.path());
+        } catch (IOException | UncheckedIOException e) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    "cannot copy the snapshot to " + work.path() + ": " + e.getMessage()
+                            + "; choose another --work-dir");
+        }
+    }
+}

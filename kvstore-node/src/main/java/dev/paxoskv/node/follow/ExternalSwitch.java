@@ -1,0 +1,86 @@
+package dev.paxoskv.node.follow;
+
+import dev.paxoskv.etcd.CutoverEvidence;
+import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.StatusRequest;
+import dev.paxoskv.node.etcdclient.StoreFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+/**
+ * Waits while another program, such as the operator, removes etcd and then points the address of the clients at the cluster. By
+ * that order, an answer there vouches for members that have gone out of reach.
+ *
+ * <p>The wait may be long, so it ends as soon as the fence breaks or etcd's users change.
+ */
+public record ExternalSwitch(Obstacles obstacles, Observer observer, Duration timeout) implements Consumer<Stage> {
+    private static final Duration ROUND = Duration.ofMillis(100);
+
+    /** Enough for a login. A connection to a vanished member lengthens the pause by this time. */
+    private static final Duration TRY = Duration.ofSeconds(3);
+
+    /** The other program vouches only for the members that it has named. */
+    public static void requireAllMembers(Source source) {
+        List<Long> named = Parallel.map(
+                source.store().members().stream(),
+                member -> member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+                        .getHeader()
+                        .getMemberId());
+        FollowException.refuse(
+                "the switch would leave members of etcd running that are not in --source",
+                source.members().stream()
+                        .filter(member -> !named.contains(member.getID()))
+                        .map(member -> "member " + Long.toHexString(member.getID()))
+                        .toList());
+    }
+
+    @Override
+    public void accept(Stage copied) {
+        long end = System.nanoTime() + timeout.toNanos();
+        Queue<String> changes = new ConcurrentLinkedQueue<>();
+        // in a thread of its own, because a request to a vanished member hangs
+        Thread watcher = Thread.startVirtualThread(() -> watch(changes));
+        try {
+            while (true) {
+                List<String> problems = observer.tryClientAddress(TRY);
+                if (observer.fence() == Promotion.Fence.BROKEN) {
+                    changes.add(Promotion.disarmed(copied));
+                }
+                if (!changes.isEmpty()) {
+                    // Both count as a broken fence, so that no later command promotes this attempt.
+                    obstacles
+                            .target()
+                            .remember(CutoverEvidence.newBuilder()
+                                    .setAttempt(copied.attempt())
+                                    .setDisarmed(true));
+                    FollowException.refuse("etcd has changed behind its fence", List.copyOf(changes));
+                }
+                if (problems.isEmpty()) {
+                    observer.assumeRemoved();
+                    return;
+                }
+                if (System.nanoTime() - end > 0) {
+                    FollowException.refuse("nobody has switched --client-address within --switch-timeout", problems);
+                }
+                observer.signal().check();
+                TimeLimit.sleep(ROUND);
+            }
+        } finally {
+            watcher.interrupt();
+        }
+    }
+
+    private void watch(Queue<String> changes) {
+        while (changes.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            try {
+                TimeLimit.sleep(ROUND);
+                changes.addAll(obstacles.inEtcd());
+            } catch (FollowException | StoreFailure _) {
+                // etcd is expected to vanish
+            }
+        }
+    }
+}
