@@ -358,6 +358,114 @@ spec:
                     x-kubernetes-validations:
                     - message: "set time or revision, not both"
                       rule: '!has(self.time) || !has(self.revision)'
+                  follow:
+                    description: "Copies a running etcd, and rejects writes until the cut-over."
+                    properties:
+                      ca:
+                        description: "The CA certificates that verify etcd, as PEM. They must also verify this cluster. Without them, etcd and its clients use no TLS."
+                        properties:
+                          key:
+                            description: The key in the Secret.
+                            maxLength: 253
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          name:
+                            description: "The Secret, in the same namespace."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
+                        required:
+                        - key
+                        - name
+                        type: object
+                      cert:
+                        description: "A client certificate for etcd, as PEM."
+                        properties:
+                          key:
+                            description: The key in the Secret.
+                            maxLength: 253
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          name:
+                            description: "The Secret, in the same namespace."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
+                        required:
+                        - key
+                        - name
+                        type: object
+                      hostSuffix:
+                        description: "How the host names in etcd's certificate end: with the Service, the Namespace, Svc, or the ClusterDomain. The default is ClusterDomain with TLS, and Svc without."
+                        enum:
+                        - ClusterDomain
+                        - Namespace
+                        - Service
+                        - Svc
+                        type: string
+                      key:
+                        description: "The private key of cert, as PEM."
+                        properties:
+                          key:
+                            description: The key in the Secret.
+                            maxLength: 253
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          name:
+                            description: "The Secret, in the same namespace."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
+                        required:
+                        - key
+                        - name
+                        type: object
+                      password:
+                        description: The password of etcd's user root.
+                        properties:
+                          key:
+                            description: The key in the Secret.
+                            maxLength: 253
+                            pattern: "^[-._a-zA-Z0-9]+$"
+                            type: string
+                          name:
+                            description: "The Secret, in the same namespace."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: string
+                        required:
+                        - key
+                        - name
+                        type: object
+                      port:
+                        default: 2379
+                        description: The client port of etcd's pods and Services.
+                        maximum: 65535.0
+                        minimum: 1.0
+                        type: integer
+                      services:
+                        description: The Services that clients use. The first needs a cluster IP. The cut-over points them at this cluster.
+                        items:
+                          maxLength: 63
+                          type: string
+                        maxItems: 10
+                        minItems: 1
+                        type: array
+                        x-kubernetes-validations:
+                        - message: services are names without a namespace or port
+                          rule: "self.all(s, s.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))"
+                      statefulSet:
+                        description: "The StatefulSet with all members of etcd, in the same namespace."
+                        maxLength: 52
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                        type: string
+                    required:
+                    - services
+                    - statefulSet
+                    type: object
+                    x-kubernetes-validations:
+                    - message: "cert and key need each other, and ca"
+                      rule: has(self.cert) == has(self.key) && (!has(self.cert) || has(self.ca))
                   restore:
                     description: Starts from a backup instead of an empty store.
                     properties:
@@ -421,6 +529,8 @@ spec:
                 x-kubernetes-validations:
                 - message: "set restore or archive, not both"
                   rule: '!has(self.restore) || !has(self.archive)'
+                - message: follow excludes restore and archive
+                  rule: '!has(self.follow) || (!has(self.restore) && !has(self.archive))'
               classes:
                 description: "All classes of requests, with their weights and rate limits. The operator removes other classes. Without this field, it changes none. A change restarts no member."
                 items:
@@ -517,6 +627,32 @@ spec:
                   rule: "self.all(k, !(k in ['id', 'index', 'addr', 'peers', 'cluster-file', 'data', 'name', 'peer-addr', 'http-addr', 'grpc-addr', 'listen', 'cluster.mode', 'cluster.seeds', 'engine']))"
                 - message: "config must not set tls: use spec.tls"
                   rule: "self.all(k, !k.startsWith('tls.'))"
+              cutover:
+                description: "A request to stop the etcd of bootstrap.follow, and to take over its Services. Removing it aborts the cut-over until etcd is retired."
+                properties:
+                  assumeFenced:
+                    description: "Go live although no job watched the fence until etcd stopped. If somebody disarmed its alarm, its last writes are lost."
+                    type: boolean
+                  clusterId:
+                    description: "The value of status.clusterId, so that a resource that is created again does not cut over by itself."
+                    maxLength: 16
+                    pattern: "^[0-9a-f]{16}$"
+                    type: string
+                  dryRun:
+                    description: Only compare and check. This changes nothing in etcd.
+                    type: boolean
+                  maxPause:
+                    description: Abort if fencing etcd and copying the rest take longer. The default is 3s.
+                    pattern: "^[1-9][0-9]{0,4}[smhd]$"
+                    type: string
+                  metricsPort:
+                    description: "The port at which etcd's pods serve metrics without TLS, if the client port has none."
+                    maximum: 65535.0
+                    minimum: 1.0
+                    type: integer
+                required:
+                - clusterId
+                type: object
               hibernate:
                 default: false
                 description: Stops all members and keeps their volumes. Set it to false to start them again.
@@ -1748,6 +1884,14 @@ spec:
               rule: '!has(self.auth) || !has(self.tls) || !has(self.tls.mode) || self.tls.mode != ''Disabled'''
             - message: "a LoadBalancer or NodePort needs TLS, because every client could change the members without it: set tls.allowPlaintext for clients that do not support TLS"
               rule: '!has(self.service) || !has(self.service.type) || self.service.type == ''ClusterIP'' || !has(self.tls) || !has(self.tls.mode) || self.tls.mode != ''Disabled'''
+            - message: cutover needs bootstrap.follow
+              rule: '!has(self.cutover) || (has(self.bootstrap) && has(self.bootstrap.follow))'
+            - message: "bootstrap.follow needs TLS for the operator's login: set tls.allowPlaintext for clients without TLS"
+              rule: '!has(self.bootstrap) || !has(self.bootstrap.follow) || !has(self.tls) || !has(self.tls.mode) || self.tls.mode != ''Disabled'''
+            - message: "etcd gets a client certificate: set tls.clientCertAuth to say whether its copy requires one"
+              rule: '!has(self.bootstrap) || !has(self.bootstrap.follow) || !has(self.bootstrap.follow.cert) || (has(self.tls) && has(self.tls.clientCertAuth))'
+            - message: "the copy of an etcd without logins has none either: set networkPolicy to say who may connect"
+              rule: '!has(self.bootstrap) || !has(self.bootstrap.follow) || has(self.bootstrap.follow.cert) || has(self.bootstrap.follow.password) || has(self.networkPolicy)'
           status:
             default:
               observedGeneration: -1
@@ -1778,7 +1922,7 @@ spec:
                 description: "The id of the cluster, 16 hex digits. It changes with a recovery or restore."
                 type: string
               conditions:
-                description: "Available, Ready, Progressing, Degraded, FaultTolerant, Encrypted, Paused and SpecAccepted. Monitored, Archived, LeaderZonesApplied and ClassesApplied if the spec requests them, and UsersApplied if the operator manages users."
+                description: "Available, Ready, Progressing, Degraded, FaultTolerant, Encrypted, Paused and SpecAccepted. Monitored, Archived, TakenOver, LeaderZonesApplied and ClassesApplied if the spec requests them, and UsersApplied if the operator manages users."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1798,6 +1942,29 @@ spec:
               configEpoch:
                 description: The epoch of the configuration. It increases by one with each change of the members.
                 type: string
+              follow:
+                description: The takeover of the etcd in spec.bootstrap.follow.
+                properties:
+                  comparedRevision:
+                    description: The revision at which the stores were last found equal.
+                    type: string
+                  complete:
+                    description: Whether the cut-over is complete. The condition TakenOver names the current step.
+                    type: boolean
+                  lagMillis:
+                    description: How far the copy was behind etcd at the follower's last report. It is missing while no follower reports.
+                    type: integer
+                  obstacles:
+                    description: What prevents a cut-over.
+                    items:
+                      type: string
+                    type: array
+                  warnings:
+                    description: What you should know before you request a cut-over.
+                    items:
+                      type: string
+                    type: array
+                type: object
               leader:
                 description: The pod of the leader.
                 type: string

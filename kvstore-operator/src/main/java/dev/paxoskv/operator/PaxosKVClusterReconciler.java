@@ -9,6 +9,7 @@ import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.archive.ArchiveKeeper;
 import dev.paxoskv.operator.archive.ArchiveState;
+import dev.paxoskv.operator.dependent.EtcdAccess;
 import dev.paxoskv.operator.dependent.MemberOptions;
 import dev.paxoskv.operator.dependent.MemberSet;
 import dev.paxoskv.operator.dependent.Monitor;
@@ -34,6 +35,8 @@ import dev.paxoskv.operator.status.IssuerNotice;
 import dev.paxoskv.operator.status.PlannedStarts;
 import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.status.Unreadable;
+import dev.paxoskv.operator.takeover.Takeover;
+import dev.paxoskv.operator.takeover.TakeoverState;
 import dev.paxoskv.operator.tls.CertificateKeeper;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.ClassKeeper;
@@ -227,8 +230,26 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                         applied,
                         login,
                         keepClasses(cluster, spec, seen),
-                        archive),
+                        archive,
+                        takeOver(cluster, spec, seen, action instanceof Action.Idle && set.equals(Outcome.NOTHING))),
                 context);
+    }
+
+    private @Nullable TakeoverState takeOver(PaxosKVCluster cluster, SpecReading spec, Observed seen, boolean idle) {
+        Takeover.Members members = new Takeover.Members(
+                () -> observer.followProgress(seen),
+                idle && !isAtRest(spec),
+                spec.intent().paused());
+        return EtcdAccess.of(cluster)
+                .map(etcd -> new Takeover(
+                                client,
+                                etcd,
+                                members,
+                                defaults,
+                                clock.instant(),
+                                text -> events.tell(cluster, false, "Takeover", text))
+                        .run())
+                .orElse(null);
     }
 
     /** Authentication comes first, so that neither a user nor a rejected spec can leave the cluster open. */
@@ -346,10 +367,14 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
     }
 
     private Duration interval(Findings found) {
-        if (found.outcome().result() == Outcome.Result.DONE || found.hasNewSet()) {
+        TakeoverState takeover = found.takeover();
+        if (found.outcome().result() == Outcome.Result.DONE
+                || found.hasNewSet()
+                || (takeover != null && takeover.urgent())) {
             return settings.afterChange();
         }
-        boolean settled = found.archive() == null || found.archive().reason().isSettled();
+        boolean settled = (found.archive() == null || found.archive().reason().isSettled())
+                && (takeover == null || takeover.reason().isSettled());
         return found.action() instanceof Action.Idle && settled ? settings.quietInterval() : settings.busyInterval();
     }
 }

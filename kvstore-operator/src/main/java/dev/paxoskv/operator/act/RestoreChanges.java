@@ -2,6 +2,7 @@ package dev.paxoskv.operator.act;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.dependent.EtcdAccess;
 import dev.paxoskv.operator.dependent.MemberPod;
 import dev.paxoskv.operator.dependent.MemberSet;
 import dev.paxoskv.operator.dependent.SnapshotStore;
@@ -99,13 +100,16 @@ final class RestoreChanges {
                 CommandJob.KEPT_SECONDS,
                 true);
         Job object = job.build();
+        EtcdAccess.of(cluster).ifPresent(etcd -> etcd.mountIn(object));
         object.getMetadata().getAnnotations().put(Names.RESTORED, change.clusterId());
         client.batch().v1().jobs().inNamespace(namespace).resource(object).create();
         return Outcome.done();
     }
 
     private RestoreSource source() {
-        return RestoreSource.of(cluster.getSpec().bootstrap());
+        return EtcdAccess.of(cluster)
+                .map(RestoreSource::ofEtcd)
+                .orElseGet(() -> RestoreSource.of(cluster.getSpec().bootstrap()));
     }
 
     /** Starts the job, unless it was changed or replaced since the observation. */

@@ -3,13 +3,14 @@ package dev.paxoskv.operator.act;
 import dev.paxoskv.operator.api.v1alpha1.ArchiveRestoreSpec;
 import dev.paxoskv.operator.api.v1alpha1.BootstrapSpec;
 import dev.paxoskv.operator.api.v1alpha1.RestoreSpec;
+import dev.paxoskv.operator.dependent.EtcdAccess;
 import dev.paxoskv.operator.dependent.SnapshotStore;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backup or the archive that a new cluster starts from.
+ * The backup, the archive or the etcd that a new cluster starts from.
  *
  * @param command the command that restores it, without the options for the new member
  * @param description where the data is from, for users
@@ -24,6 +25,15 @@ record RestoreSource(SnapshotStore store, List<String> command, String descripti
             return of(bootstrap.archive());
         }
         throw new IllegalStateException("a restore without a source in spec.bootstrap");
+    }
+
+    static RestoreSource ofEtcd(EtcdAccess etcd) {
+        List<String> command = new ArrayList<>(List.of("follow", "restore"));
+        command.addAll(etcd.options(etcd.serviceUrl()));
+        return new RestoreSource(
+                SnapshotStore.NONE,
+                command,
+                "the etcd of the StatefulSet " + etcd.spec().statefulSet());
     }
 
     private static RestoreSource of(RestoreSpec backup) {

@@ -5,6 +5,7 @@ import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
@@ -119,5 +120,10 @@ public final class HttpNodeAdmin implements NodeAdmin {
     @Override
     public NodeUsers users() {
         return new HttpNodeUsers(requests);
+    }
+
+    @Override
+    public Optional<FollowProgress> follow(NodeAddress node) {
+        return requests.get(node, ClusterCalls.FOLLOW, FollowProgress.class);
     }
 }

@@ -3,6 +3,7 @@ package dev.paxoskv.operator.admin;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
@@ -38,6 +39,9 @@ public interface NodeAdmin {
 
     /** What the archiver at the IP address of a pod reports. */
     Optional<ArchiverStatus> archiver(String host);
+
+    /** How far the move from an etcd is, confirmed by a quorum. */
+    Optional<FollowProgress> follow(NodeAddress node);
 
     /** The users and roles of the cluster. */
     NodeUsers users();

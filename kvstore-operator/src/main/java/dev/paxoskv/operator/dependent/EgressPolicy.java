@@ -2,6 +2,7 @@ package dev.paxoskv.operator.dependent;
 
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.EgressSpec;
+import dev.paxoskv.operator.api.v1alpha1.FollowSpec;
 import dev.paxoskv.operator.api.v1alpha1.NetworkPolicySpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRuleBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The NetworkPolicy for the connections that the members, the archiver and the jobs of a cluster open. */
@@ -53,6 +55,8 @@ final class EgressPolicy extends OwnedObject<NetworkPolicy> {
                 .endPodSelector()
                 .withPolicyTypes("Egress")
                 .withEgress(toMembers(name), toDns())
+                .addAllToEgress(FollowSpec.of(cluster).map(EgressPolicy::toEtcd).stream()
+                        .toList())
                 .addAllToEgress(egress(cluster.getSpec()).map(EgressSpec::rules).orElse(List.of()))
                 .endSpec()
                 .build();
@@ -70,6 +74,24 @@ final class EgressPolicy extends OwnedObject<NetworkPolicy> {
                         PeerPolicy.port(Names.PEER_PORT),
                         PeerPolicy.port(Names.HTTP_PORT),
                         PeerPolicy.port(Names.GRPC_PORT))
+                .build();
+    }
+
+    /** To all ports, because a cut-over also tries those for peers and metrics. */
+    private static NetworkPolicyEgressRule toEtcd(FollowSpec etcd) {
+        List<String> pods = IntStream.range(0, PaxosKVClusterSpec.MAX_REPLICAS)
+                .mapToObj(ordinal -> Names.pod(etcd.statefulSet(), ordinal))
+                .toList();
+        return new NetworkPolicyEgressRuleBuilder()
+                .addNewTo()
+                .withNewPodSelector()
+                .addNewMatchExpression()
+                .withKey(EtcdAccess.POD_NAME)
+                .withOperator("In")
+                .withValues(pods)
+                .endMatchExpression()
+                .endPodSelector()
+                .endTo()
                 .build();
     }
 

@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.dependent;
 
 import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.api.v1alpha1.FollowSpec;
 import dev.paxoskv.operator.api.v1alpha1.NetworkPolicySpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
@@ -53,6 +54,8 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
                 .withPolicyTypes("Ingress")
                 .withIngress(rules(
                         cluster.getSpec().networkPolicy(), cluster.getMetadata().getName(), members))
+                .addAllToIngress(FollowSpec.of(cluster).map(_ -> fromCutover(cluster)).stream()
+                        .toList())
                 .endSpec()
                 .build();
     }
@@ -82,6 +85,18 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
                 .withFrom(clients(spec))
                 .build());
         return rules;
+    }
+
+    /** A cut-over tries the port to which it sends etcd's clients. */
+    private static NetworkPolicyIngressRule fromCutover(PaxosKVCluster cluster) {
+        return new NetworkPolicyIngressRuleBuilder()
+                .addNewFrom()
+                .withNewPodSelector()
+                .addToMatchLabels(CommandJob.CLIENT_OF, cluster.getMetadata().getName())
+                .endPodSelector()
+                .endFrom()
+                .withPorts(port(Names.GRPC_PORT))
+                .build();
     }
 
     /** Any pod can have the label, so the namespace counts too. Only an operator outside of Kubernetes has none. */

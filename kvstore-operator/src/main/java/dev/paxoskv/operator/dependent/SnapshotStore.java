@@ -17,6 +17,9 @@ public final class SnapshotStore {
     /** The name of the volume in the pods. */
     public static final String VOLUME = "backups";
 
+    /** For a command that reads no files. */
+    public static final SnapshotStore NONE = new SnapshotStore(null, null, null, true);
+
     private static final String PATH = "/backups";
 
     private final @Nullable String claim;

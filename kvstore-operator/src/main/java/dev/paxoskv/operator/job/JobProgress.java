@@ -137,11 +137,10 @@ public record JobProgress(End end, String text) {
     /** The messages from Kubernetes that say why a pod does not start. */
     private static Stream<String> obstacles(Pod pod) {
         Stream<String> waiting = Stream.concat(initContainers(pod), containers(pod))
-                .map(ContainerStatus::getState)
-                .filter(state -> state != null && state.getWaiting() != null)
-                .map(ContainerState::getWaiting)
-                .filter(state -> state.getMessage() != null)
-                .map(state -> state.getReason() + ": " + state.getMessage());
+                .filter(container -> container.getState() != null
+                        && container.getState().getWaiting() != null
+                        && container.getState().getWaiting().getMessage() != null)
+                .map(JobProgress::whyWaiting);
         Stream<String> unscheduled = pod.getStatus() == null
                 ? Stream.empty()
                 : pod.getStatus().getConditions().stream()
@@ -149,6 +148,16 @@ public record JobProgress(End end, String text) {
                         .filter(condition -> "False".equals(condition.getStatus()) && condition.getMessage() != null)
                         .map(PodCondition::getMessage);
         return Stream.concat(waiting, unscheduled);
+    }
+
+    /** A container that restarts in its pod has left the cause in its last state. */
+    private static String whyWaiting(ContainerStatus container) {
+        var waiting = container.getState().getWaiting();
+        return waiting.getReason() + ": "
+                + Optional.ofNullable(container.getLastState())
+                        .map(ContainerState::getTerminated)
+                        .map(ended -> ended.getMessage())
+                        .orElse(waiting.getMessage());
     }
 
     private static String cut(String text) {

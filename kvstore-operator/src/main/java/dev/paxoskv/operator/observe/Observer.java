@@ -2,6 +2,7 @@ package dev.paxoskv.operator.observe;
 
 import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.client.internal.wire.AdminWire;
+import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.admin.ClusterTrust;
@@ -107,6 +108,11 @@ public final class Observer {
                 statuses,
                 hosts,
                 report.map(found -> NodeViews.withoutSpace(name, found)).orElse(List.of()));
+    }
+
+    /** Asks how far the move from an etcd is now. */
+    public Optional<FollowProgress> followProgress(Observed seen) {
+        return seen.readyMember().flatMap(admin::follow);
     }
 
     /** Whether each of these nodes answers, and serves clients. */

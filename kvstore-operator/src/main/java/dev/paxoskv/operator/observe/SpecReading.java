@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.observe;
 
 import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.api.v1alpha1.FollowSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
@@ -77,7 +78,8 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
                 setbacks,
                 spec.bootstrap() != null
                         && (spec.bootstrap().restore() != null
-                                || spec.bootstrap().archive() != null),
+                                || spec.bootstrap().archive() != null
+                                || spec.bootstrap().follow() != null),
                 tls,
                 annotations.get(PaxosKVCluster.REPLACE),
                 recovery == null ? null : recovery(cluster.getMetadata().getName(), recovery, now));
@@ -115,6 +117,13 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
                     "LoginNeedsTls",
                     "clients log in, and this needs TLS: restore the previous spec.tls, and set spec.auth.enabled to false."
                             + " When the cluster is ready, remove spec.auth, and set spec.tls.mode to Disabled");
+        }
+        boolean copiesUsers = FollowSpec.of(cluster).isPresent()
+                && (status.follow() == null || !status.follow().complete());
+        if (copiesUsers && spec.auth() != null) {
+            return new Rejection(
+                    "UsersFollowEtcd",
+                    "the cluster has the users of etcd: remove spec.auth until the condition TakenOver is true");
         }
         String running = status.version();
         return running == null ? null : VersionSkew.rejection(running, spec.version());

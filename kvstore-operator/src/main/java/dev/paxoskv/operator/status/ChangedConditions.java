@@ -3,6 +3,7 @@ package dev.paxoskv.operator.status;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.archive.Verification;
+import dev.paxoskv.operator.takeover.TakeoverState;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +35,9 @@ public final class ChangedConditions {
         }
         if (condition.getType().equals(ArchiveState.CONDITION)) {
             return ArchiveState.Reason.valueOf(condition.getReason()).isProblem();
+        }
+        if (condition.getType().equals(TakeoverState.CONDITION)) {
+            return TakeoverState.Reason.valueOf(condition.getReason()).isProblem();
         }
         String reported = switch (condition.getType()) {
             case "Degraded" -> condition.getReason().equals("ActionRejected") ? "" : "True";

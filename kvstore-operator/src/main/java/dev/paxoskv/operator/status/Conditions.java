@@ -16,6 +16,7 @@ import dev.paxoskv.operator.plan.Membership;
 import dev.paxoskv.operator.plan.MissingPods;
 import dev.paxoskv.operator.plan.PodView;
 import dev.paxoskv.operator.plan.TlsStage;
+import dev.paxoskv.operator.takeover.TakeoverState;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.UserKeeper;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -57,7 +58,13 @@ public final class Conditions {
         return Stream.of(
                         Stream.of(
                                 available(), ready(), progressing(), degraded(), encrypted(), paused(), specAccepted()),
-                        Stream.of(monitored(), usersApplied(), classesApplied(), archived(), archiveVerified())
+                        Stream.of(
+                                        monitored(),
+                                        usersApplied(),
+                                        classesApplied(),
+                                        archived(),
+                                        archiveVerified(),
+                                        takenOver())
                                 .flatMap(Optional::stream),
                         PlacementConditions.of(found, conditions))
                 .flatMap(some -> some)
@@ -329,6 +336,15 @@ public final class Conditions {
                 .map(ArchiveState::verification)
                 .map(result -> conditions.set(
                         Verification.CONDITION, result.status(), result.reason().name(), result.text()));
+    }
+
+    private Optional<Condition> takenOver() {
+        return Optional.ofNullable(found.takeover())
+                .map(state -> condition(
+                        TakeoverState.CONDITION,
+                        state.reason() == TakeoverState.Reason.CutoverComplete,
+                        state.reason().name(),
+                        state.text()));
     }
 
     private String loginText(boolean listed) {

@@ -9,6 +9,7 @@ import dev.paxoskv.operator.observe.Observed;
 import dev.paxoskv.operator.observe.SpecReading;
 import dev.paxoskv.operator.placement.Places;
 import dev.paxoskv.operator.plan.Action;
+import dev.paxoskv.operator.takeover.TakeoverState;
 import dev.paxoskv.operator.tls.TlsState;
 import dev.paxoskv.operator.users.UserKeeper;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param loginRequired whether the members require a login; null if no member answered
  * @param classes the outcome for the classes; null if the operator did not apply any
  * @param archive the state of the archive; null if the cluster has none
+ * @param takeover null unless the cluster began as the copy of an etcd
  */
 public record Findings(
         PaxosKVCluster cluster,
@@ -45,7 +47,8 @@ public record Findings(
         UserKeeper.Result users,
         @Nullable Boolean loginRequired,
         @Nullable Reply classes,
-        @Nullable ArchiveState archive) {
+        @Nullable ArchiveState archive,
+        @Nullable TakeoverState takeover) {
 
     public Findings {
         starting = Set.copyOf(starting);

@@ -16,6 +16,7 @@ import dev.paxoskv.operator.plan.PodView;
 import dev.paxoskv.operator.plan.RestoreJob;
 import dev.paxoskv.operator.plan.SetView;
 import dev.paxoskv.operator.plan.VolumeJob;
+import dev.paxoskv.operator.takeover.TakeoverState;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,7 @@ final class Stalls {
                         degraded(),
                         unstartedPod(),
                         learner(),
+                        Optional.ofNullable(found.takeover()).flatMap(this::takeover),
                         reported("UsersNotApplied", "edit pkv " + name),
                         reported("ClassesNotApplied", "edit pkv " + name),
                         reported("ArchiverDown", "describe deployment " + Names.archiver(name)),
@@ -103,6 +105,22 @@ final class Stalls {
                         : describe("pvc,pods");
             case NODE_UNREACHABLE -> describe("pods");
             case FOREIGN_CLAIM -> "get pvc --show-labels";
+        };
+    }
+
+    /** Obstacles do not stall a trial whose follower works. */
+    private Optional<Stall> takeover(TakeoverState state) {
+        String reason = state.reason().name();
+        String text = kubectl.advise(state.text(), "describe pkv " + name);
+        boolean isTrial = found.cluster().getSpec().cutover() == null
+                && state.status() != null
+                && state.status().lagMillis() != null;
+        return switch (state.reason()) {
+            case DryRunFailed, CutoverFailed, CopyUnusable, EtcdNeeded -> Optional.of(Stall.certain(reason, text));
+            case TakeoverBlocked, StoppingEtcd, GoingLive, Completing, Aborting ->
+                Optional.of(Stall.possible(reason, text));
+            case Following -> isTrial ? Optional.empty() : Optional.of(Stall.possible(reason, text));
+            case Checking, WaitingForMembers, ReadyForCutover, DryRunPassed, CutoverComplete -> Optional.empty();
         };
     }
 

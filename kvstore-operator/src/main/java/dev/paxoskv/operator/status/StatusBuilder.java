@@ -74,6 +74,7 @@ public final class StatusBuilder {
                 found.loginRequired() == null ? old.loginRequired() : found.loginRequired(),
                 recovery(found, old),
                 found.archive() == null ? null : found.archive().window(),
+                found.takeover() == null ? null : found.takeover().status(),
                 stalled.addTo(
                         new Conditions(found, old, generation, clock.instant()).build(), found, old, clock.instant()));
     }
@@ -112,6 +113,7 @@ public final class StatusBuilder {
                 status.loginRequired(),
                 status.recovery(),
                 status.archive() == null ? null : ArchiveState.withoutProgress(status.archive()),
+                status.follow(),
                 status.conditions());
     }
 

@@ -48,6 +48,7 @@ public final class Unreadable {
                 old.loginRequired(),
                 old.recovery(),
                 old.archive(),
+                old.follow(),
                 conditions.list());
     }
 }

@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.tls;
 
 import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.api.v1alpha1.FollowSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
@@ -41,6 +42,13 @@ final class Hosts {
                 "127.0.0.1"));
         if (!shortNames) {
             hosts.removeAll(List.of(name, service, "localhost", "127.0.0.1"));
+        }
+        for (String taken : FollowSpec.of(cluster).map(FollowSpec::services).orElse(List.of())) {
+            String qualified = taken + "." + namespace;
+            hosts.addAll(List.of(qualified + ".svc", qualified + ".svc." + domain));
+            if (shortNames) {
+                hosts.addAll(List.of(taken, qualified));
+            }
         }
         if (tls.hosts() != null) {
             for (String host : tls.hosts()) {

@@ -1,6 +1,7 @@
 package dev.paxoskv.operator.users;
 
 import dev.paxoskv.operator.admin.NodeUsers.UserTable;
+import dev.paxoskv.operator.api.v1alpha1.FollowSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
@@ -21,12 +22,14 @@ public final class DefaultLogin {
     /**
      * Whether clients must log in while the spec has no {@code auth}. This is the default for new clusters with TLS. The
      * status keeps the decision when the cluster is formed, so older clusters, whose clients do not log in, stay as they
-     * are.
+     * are. The copy of an etcd has the logins of that etcd.
      */
     public static boolean isRequired(PaxosKVCluster cluster, TlsSpec.Mode tls) {
         PaxosKVClusterStatus status = cluster.getStatus();
         boolean formed = status != null && status.clusterId() != null;
-        return formed ? Boolean.TRUE.equals(status.loginByDefault()) : tls != TlsSpec.Mode.Disabled;
+        return formed
+                ? Boolean.TRUE.equals(status.loginByDefault())
+                : tls != TlsSpec.Mode.Disabled && FollowSpec.of(cluster).isEmpty();
     }
 
     static UserPlan plan(String password) {

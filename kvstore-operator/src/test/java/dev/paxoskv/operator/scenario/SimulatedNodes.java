@@ -3,6 +3,7 @@ package dev.paxoskv.operator.scenario;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
+import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.client.internal.wire.MemberWire.NewMember;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
@@ -381,5 +382,10 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
         SimPaxos now = cluster;
         String rejection = now == null ? "no cluster" : request.apply(now);
         return rejection == null ? Reply.DONE : Reply.rejected(rejection);
+    }
+
+    @Override
+    public Optional<FollowProgress> follow(NodeAddress node) {
+        return Optional.empty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.archive.Verification;
+import dev.paxoskv.operator.takeover.TakeoverState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ class ReasonsAreDocumentedTest {
         reasons.addAll(words(WORD, "status/Sentences.java"));
         reasons.addAll(words(WORD, "status/PlacementConditions.java"));
         Stream.of(Verification.Reason.values()).forEach(reason -> reasons.add(reason.name()));
+        Stream.of(TakeoverState.Reason.values()).forEach(reason -> reasons.add(reason.name()));
         Stream.of(ArchiveState.Reason.values()).forEach(reason -> reasons.add(reason.name()));
         reasons.addAll(words(REJECTION, "observe/SpecReading.java"));
         reasons.addAll(words(REJECTION, "observe/VersionSkew.java"));

@@ -148,6 +148,7 @@ final class Sample {
                 users,
                 null,
                 null,
+                null,
                 null);
         List<Condition> all = stalled.addTo(new Conditions(found, status, generation, now).build(), found, status, now);
         status = Serialization.unmarshal(Serialization.asJson(Map.of("conditions", all)), PaxosKVClusterStatus.class);

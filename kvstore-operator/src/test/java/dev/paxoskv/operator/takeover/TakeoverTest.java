@@ -1,0 +1,246 @@
+package dev.paxoskv.operator.takeover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.paxoskv.client.internal.wire.FollowProgress;
+import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
+import dev.paxoskv.operator.dependent.EtcdAccess;
+import dev.paxoskv.operator.job.PodDefaults;
+import dev.paxoskv.operator.observe.SpecReading;
+import dev.paxoskv.operator.takeover.TakeoverState.Reason;
+import dev.paxoskv.operator.users.DefaultLogin;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a takeover reads from the objects of etcd, and how it changes them. */
+@Tag("ci")
+@EnableKubernetesMockClient(crud = true, https = false)
+class TakeoverTest {
+    private static final String OBJECTS = """
+            apiVersion: paxoskv.dev/v1alpha1
+            kind: PaxosKVCluster
+            metadata: {name: demo, namespace: NS, uid: u1}
+            spec:
+              version: 1.0.0
+              storage: {size: 1Gi}
+              tls: {allowPlaintext: true}
+              bootstrap: {follow: {statefulSet: etcd, services: [etcd, names], password: {name: etcd, key: root}}}
+              cutover: {clusterId: c1, dryRun: false}
+            status: {clusterId: c1}
+            ---
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: etcd, namespace: NS, annotations: {paxoskv.dev/successor: demo, of: set}}
+            spec:
+              replicas: 3
+              serviceName: names
+              podManagementPolicy: Parallel
+              persistentVolumeClaimRetentionPolicy: {whenScaled: Retain}
+              selector: {matchLabels: {app: etcd}}
+              template: {metadata: {labels: {app: etcd}}, spec: {containers: [{name: etcd, readinessProbe: {}}]}}
+              volumeClaimTemplates: [{metadata: {name: data}}]
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: etcd, namespace: NS, annotations: {paxoskv.dev/successor: demo, of: service}}
+            spec: {clusterIP: 10.0.0.1, selector: {app: etcd}, ports: [{port: 2379}, {port: 2380}]}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: names, namespace: NS, annotations: {paxoskv.dev/successor: demo}}
+            spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: etcd}}
+            """;
+
+    @SuppressWarnings("NullAway") // the extension sets it
+    static KubernetesClient client;
+
+    private final String namespace = UUID.randomUUID().toString();
+    private PaxosKVCluster cluster = new PaxosKVCluster();
+    private boolean paused;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            demo, of: set        | other                 | annotate --overwrite statefulset/etcd
+            demo, of: service    | other                 | annotate --overwrite service/etcd
+            Retain               | Delete                | delete its volumes
+            Addresses: true      | Addresses: false      | publishNotReadyAddresses
+            10.0.0.1             | None                  | needs a cluster IP
+            etcd}, ports         | web}, ports           | does not select
+            2379                 | 80                    | no port 2379
+            allowPlaintext: true | allowPlaintext: false | allowPlaintext
+            statefulSet: etcd    | statefulSet: typo     | no StatefulSet typo
+            c1, dryRun           | c2, dryRun            | is not c1
+            """)
+    void beginsNoCutoverDespiteAnObstacle(String from, String to, String obstacle) {
+        create(OBJECTS.replace(from, to));
+
+        assertThat(run("following").text()).contains(obstacle);
+        assertThat(jobs()).containsExactly("demo-follower");
+    }
+
+    @Test
+    void stopsEtcdAndStartsItAgainIfTheRequestIsWithdrawn() {
+        create(OBJECTS);
+        assertThat(run("following").reason()).isEqualTo(Reason.Checking);
+        paused = true;
+        assertThat(run("sealed").reason()).isEqualTo(Reason.TakeoverBlocked);
+        assertThat(set().getSpec().getReplicas()).isEqualTo(3);
+        paused = false;
+        assertThat(run("sealed").reason()).isEqualTo(Reason.StoppingEtcd);
+        assertThat(set().getSpec().getReplicas()).isZero();
+
+        cluster = Serialization.unmarshal(
+                documents(OBJECTS.replaceAll("cutover:.*", "")).getFirst(), PaxosKVCluster.class);
+
+        assertThat(run("sealed").reason()).isEqualTo(Reason.Aborting);
+        assertThat(set().getSpec().getReplicas()).isEqualTo(3);
+        assertThat(jobs()).containsExactlyInAnyOrder("demo-follower", "demo-abort");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Parallel                   | OrderedReady
+            readinessProbe: {}         | lifecycle: {preStop: {}}
+            [{metadata: {name: data}}] | []
+            """)
+    void retiresAnEtcdThatMightNotReturnAndWaitsForItsPods(String from, String to) {
+        create(OBJECTS.replace(from, to));
+        var pod = client.resource(new PodBuilder()
+                .withNewMetadata()
+                .withName("etcd-0")
+                .withNamespace(namespace)
+                .addToLabels("app", "etcd")
+                .endMetadata()
+                .withNewSpec()
+                .withNodeName("lost")
+                .endSpec()
+                .build());
+        pod.create();
+        assertThat(run("following").status()).asString().contains("cannot be aborted");
+        run("sealed");
+        assertThat(EtcdObjects.isGated(set().getSpec().getTemplate().getSpec())).isTrue();
+        client.resource(set().edit()
+                        .withNewStatus()
+                        .withObservedGeneration(set().getMetadata().getGeneration())
+                        .endStatus()
+                        .build())
+                .updateStatus();
+        assertThat(run("sealed").text()).contains("gone: etcd-0");
+
+        pod.delete();
+
+        assertThat(run("sealed").reason()).isEqualTo(Reason.GoingLive);
+        assertThat(client.services().inNamespace(namespace).list().getItems())
+                .hasSize(2)
+                .noneMatch(EtcdObjects::isHeadless)
+                .allSatisfy(service -> {
+                    assertThat(service.getSpec().getSelector()).isEqualTo(Names.selector("demo"));
+                    assertThat(service.getSpec().getPorts())
+                            .extracting(ServicePort::getPort)
+                            .containsExactly(2379);
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Parallel, false, true", "OrderedReady, false, false", "OrderedReady, true, true"})
+    void assumesTheFenceOnlyIfAJobOrTheUserVouchesForIt(String policy, boolean given, boolean assumed) {
+        create(OBJECTS.replace("Parallel", policy).replace("dryRun: false", "assumeFenced: " + given));
+        EtcdObjects etcd = EtcdObjects.read(client, EtcdAccess.of(cluster).orElseThrow());
+
+        var job = new TakeoverJobs(etcd, new PodDefaults("paxoskv", false), 1).render(Task.PROMOTE);
+
+        assertThat(Serialization.asJson(job).contains("--assume-fenced")).isEqualTo(assumed);
+    }
+
+    /** The author of a cluster chooses its image, so its members can claim any stage. */
+    @ParameterizedTest
+    @ValueSource(strings = {"live", "complete"})
+    void changesNoObjectWithoutItsConsent(String phase) {
+        create(OBJECTS.replace("successor: demo", "successor: other"));
+
+        assertThat(run(phase).text()).contains("may not change");
+        assertThat(set().getSpec().getReplicas()).isEqualTo(3);
+        assertThat(client.services().inNamespace(namespace).list().getItems())
+                .allMatch(service -> service.getSpec().getSelector().containsKey("app"));
+    }
+
+    @Test
+    void leavesTheUsersToEtcdUntilTheEnd() {
+        String withUsers = documents(OBJECTS).getFirst().replace("version:", "auth: {}\n  version:");
+        Function<String, PaxosKVCluster> withStatus =
+                status -> Serialization.unmarshal(withUsers.replace("{clusterId: c1}", status), PaxosKVCluster.class);
+
+        assertThat(DefaultLogin.isRequired(withStatus.apply("{}"), TlsSpec.Mode.SelfManaged))
+                .isFalse();
+        assertThat(SpecReading.check(withStatus.apply("{follow: {complete: false}}")))
+                .asString()
+                .contains("UsersFollowEtcd");
+        assertThat(SpecReading.check(withStatus.apply("{follow: {complete: true}}")))
+                .isNull();
+    }
+
+    private List<String> documents(String yaml) {
+        return List.of(yaml.replace("NS", namespace).split("---\n", -1));
+    }
+
+    private void create(String yaml) {
+        cluster = Serialization.unmarshal(documents(yaml).getFirst(), PaxosKVCluster.class);
+        documents(yaml).stream()
+                .skip(1)
+                .forEach(object -> client.resource(object).create());
+    }
+
+    private TakeoverState run(String phase) {
+        int attempt = phase.equals("following") ? 0 : 1;
+        var progress = new FollowProgress(
+                phase.replace("complete", "live"),
+                attempt,
+                7L * attempt,
+                false,
+                phase.equals("live"),
+                7,
+                20,
+                0,
+                7,
+                "",
+                List.of());
+        return new Takeover(
+                        client,
+                        EtcdAccess.of(cluster).orElseThrow(),
+                        new Takeover.Members(() -> Optional.of(progress), true, paused),
+                        new PodDefaults("paxoskv", false),
+                        Instant.EPOCH,
+                        _ -> {})
+                .run();
+    }
+
+    private StatefulSet set() {
+        return client.apps()
+                .statefulSets()
+                .inNamespace(namespace)
+                .withName("etcd")
+                .require();
+    }
+
+    private List<String> jobs() {
+        return client.batch().v1().jobs().inNamespace(namespace).list().getItems().stream()
+                .map(job -> job.getMetadata().getName())
+                .toList();
+    }
+}
