@@ -255,7 +255,7 @@ final class Stalls {
                         + kubectl.recovery(seen.memory(), false);
     }
 
-    /** Kubernetes reports no problem in the status of a pod that waits for a volume. */
+    /** If a pod waits for a volume, only the events of the pod or of its claim say why. */
     private Optional<Stall> unstartedPod() {
         return seen.pods().stream()
                 .filter(pod -> !pod.ready() && pod.report() == null)
@@ -263,7 +263,8 @@ final class Stalls {
                 .map(pod -> {
                     String podName = Names.pod(name, pod.ordinal());
                     String cause = podName + " does not answer" + (pod.trouble() == null ? "" : ": " + pod.trouble());
-                    return Stall.possible("MemberDown", kubectl.advise(cause, "describe pod " + podName))
+                    String command = "describe pod/" + podName + " pvc/" + Names.claim(name, pod.ordinal());
+                    return Stall.possible("MemberDown", kubectl.advise(cause, command))
                             .about(podName);
                 });
     }

@@ -73,7 +73,7 @@ class StalledConditionTest {
         sample.pods.clear();
         assertThat(afterMinutes(60, recovering)).isEmpty();
         sample.notReady(1, "new", State.STUCK, null);
-        assertThat(afterMinutes(11, recovering)).endsWith("kubectl -n shop describe pod demo-1");
+        assertThat(afterMinutes(11, recovering)).endsWith("kubectl -n shop describe pod/demo-1 pvc/data-demo-1");
     }
 
     @Test
