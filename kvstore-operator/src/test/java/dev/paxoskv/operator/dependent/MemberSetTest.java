@@ -43,6 +43,7 @@ class MemberSetTest {
         classes: []
         archive: {retention: 1d}
         bootstrap: {}
+        cutover: {clusterId: "0123456789abcdef"}
         commonMetadata: {labels: {team: shop}}
         podTemplate: {priorityClassName: high}
         """;
