@@ -111,7 +111,7 @@ def midway(store: Store) -> Iterator[None]:
 def survive_the_chart(kube: Kube, etcd: str) -> None:
     def is_repaired() -> bool:
         selector = kube("get", "service/etcd", "--ignore-not-found", "-o", "jsonpath={.spec.selector}")
-        return json.loads(selector or "{}") == {"paxoskv.dev/cluster": "demo"}
+        return bool(json.loads(selector or "{}") == {"paxoskv.dev/cluster": "demo"})
 
     kube("apply", "-f", "-", stdin=etcd)
     expect(kube.get("statefulset/etcd")["spec"]["template"]["spec"]["schedulingGates"], "etcd cannot start")
