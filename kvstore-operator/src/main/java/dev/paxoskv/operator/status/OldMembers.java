@@ -30,12 +30,12 @@ final class OldMembers {
             FOURTH_RELEASE,
             Pattern.compile(
                     "advertise-client-urls|cluster-(founding-delay|members|strict-reconfig-check)"
-                            + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-(?!required)|max-request-bytes"
+                            + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-(?!required|root-)|max-request-bytes"
                             + "|max-txn-ops|member-|memory-limit|peer-tls-(?!client)|storage-data-quota|watch-progress-interval"),
             AFTER_FOURTH_RELEASE,
             Pattern.compile("cluster-(exit-when-excluded|prepare-reservations)|compaction-revisions-interval"
                     + "|grpc-keepalive-min-time|peer-tls-client-"
-                    + "|login-required|storage-(compare-interval|shared-directory)"));
+                    + "|login-(required|root-password-file)|storage-(compare-interval|shared-directory)"));
 
     private record Setting(String name, int level, boolean isUsed) {}
 

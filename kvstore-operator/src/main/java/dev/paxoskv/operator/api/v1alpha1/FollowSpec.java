@@ -72,6 +72,8 @@ public record FollowSpec(
 
     /** Empty unless the cluster began as the copy of an etcd. */
     public static Optional<FollowSpec> of(PaxosKVCluster cluster) {
-        return Optional.ofNullable(cluster.getSpec().bootstrap()).map(BootstrapSpec::follow);
+        return Optional.ofNullable(cluster.getSpec())
+                .map(PaxosKVClusterSpec::bootstrap)
+                .map(BootstrapSpec::follow);
     }
 }
