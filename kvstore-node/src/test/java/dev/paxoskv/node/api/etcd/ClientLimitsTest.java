@@ -450,22 +450,43 @@ class ClientLimitsTest {
         other.end();
     }
 
-    /** The first key of a range has no estimate, so its answer has no reservation. */
     @Test
-    void anExecutedWriteWhoseAnswerDoesNotFitHasAnUnknownOutcome() {
+    void aWriteThatReturnsTheFirstKeyOfARangeWaitsForRoom() throws Exception {
         put("a", LARGE.substring(0, 10_000));
+        long before = etcd.store.status().revision();
         Scope other = new Scope();
         Ledgers.exhaust(unread.ledger(), other);
+        var answer = KVGrpc.newFutureStub(client.channel()).txn(putAndReadFirstKey(ByteString.EMPTY));
+        Await.until(
+                "it waits", Duration.ofMinutes(2), () -> unread.ledger().waits().waiting() == 1 || answer.isDone());
+        assertThat(etcd.store.status().revision()).isEqualTo(before);
+        other.end();
+        assertThat(answer.get().getResponses(1).getResponseRange().getKvs(0).getValue())
+                .hasSize(10_000);
+    }
+
+    /** The range is empty until the write, so its answer has no reservation. */
+    @Test
+    void anExecutedWriteWhoseAnswerDoesNotFitHasAnUnknownOutcome() {
+        Scope other = new Scope();
+        Ledgers.exhaust(unread.ledger(), other);
+        assertThatThrownBy(() -> client.kv().txn(putAndReadFirstKey(LARGE.substring(0, 10_000))))
+                .hasMessageEndingWith("UNAVAILABLE: etcdserver: request timed out");
+        other.end();
+    }
+
+    private static TxnRequest putAndReadFirstKey(ByteString value) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
-        txn.addSuccessBuilder().getRequestPutBuilder().setKey(ByteString.copyFromUtf8("b"));
+        txn.addSuccessBuilder()
+                .getRequestPutBuilder()
+                .setKey(ByteString.copyFromUtf8("b"))
+                .setValue(value);
         txn.addSuccessBuilder()
                 .getRequestRangeBuilder()
                 .setKey(ByteString.copyFromUtf8("a"))
                 .setRangeEnd(ByteString.copyFromUtf8("z"))
                 .setLimit(1);
-        assertThatThrownBy(() -> client.kv().txn(txn.build()))
-                .hasMessageEndingWith("UNAVAILABLE: etcdserver: request timed out");
-        other.end();
+        return txn.build();
     }
 
     @Test
