@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 record Obstacles(EtcdObjects etcd, FollowProgress progress) {
     private static final long LONGEST_SILENCE_MILLIS = 60_000;
 
+    /** The cut-over refuses a larger lag. */
+    private static final long LONGEST_LAG_MILLIS = 1000;
+
     boolean hasReport() {
         return progress.reportAgeMillis() >= 0 && progress.reportAgeMillis() <= LONGEST_SILENCE_MILLIS;
     }
@@ -22,6 +25,9 @@ record Obstacles(EtcdObjects etcd, FollowProgress progress) {
     /** @param settled whether the members are as the spec says */
     List<String> all(boolean settled) {
         List<String> found = new ArrayList<>(hasReport() ? progress.obstacles() : List.of("no follower reports"));
+        if (found.isEmpty() && progress.lagMillis() > LONGEST_LAG_MILLIS) {
+            found.add("the copy is more than a second behind etcd");
+        }
         if (progress.comparedRevision() == 0) {
             found.add("the follower has not compared the stores yet");
         }

@@ -73,6 +73,7 @@ class TakeoverTest {
     private final String namespace = UUID.randomUUID().toString();
     private PaxosKVCluster cluster = new PaxosKVCluster();
     private boolean paused;
+    private long lagMillis;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -92,6 +93,16 @@ class TakeoverTest {
 
         assertThat(run("following").text()).contains(obstacle);
         assertThat(jobs()).containsExactly("demo-follower");
+    }
+
+    @Test
+    void beginsTheCutoverOnlyWhenTheCopyIsCurrent() {
+        create(OBJECTS);
+        lagMillis = 1001;
+        assertThat(run("following").text()).contains("behind etcd");
+        assertThat(jobs()).containsExactly("demo-follower");
+        lagMillis = 1000;
+        assertThat(run("following").reason()).isEqualTo(Reason.Checking);
     }
 
     @Test
@@ -215,7 +226,7 @@ class TakeoverTest {
                 false,
                 phase.equals("live"),
                 7,
-                20,
+                lagMillis,
                 0,
                 7,
                 "",
