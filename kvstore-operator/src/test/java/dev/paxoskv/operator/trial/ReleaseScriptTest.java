@@ -109,7 +109,7 @@ class ReleaseScriptTest {
                             "paxoskv-operator-" + VERSION + "-image-amd64.tar",
                             "paxoskv-operator-" + VERSION + "-image-arm64.tar");
         }
-        assertThat(output("sha256sum", "--check", "SHA256SUMS")).hasSize(16).allMatch(line -> line.endsWith(": OK"));
+        assertThat(output("sha256sum", "--check", "SHA256SUMS")).hasSize(17).allMatch(line -> line.endsWith(": OK"));
         assertThat(run.callsWith(JIB))
                 .hasSize(4)
                 .allMatch(call -> call.contains(":buildTar -P") && call.contains(" -Dtag=" + VERSION));
