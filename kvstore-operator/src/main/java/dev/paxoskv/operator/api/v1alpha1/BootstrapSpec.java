@@ -12,11 +12,8 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.follow) || (!has(self.restore) && !has(self.archive))",
         message = "follow excludes restore and archive")
 public record BootstrapSpec(
-        @JsonPropertyDescription("Starts from a backup instead of an empty store.") @Nullable
-        RestoreSpec restore,
+        @JsonPropertyDescription("Starts from a backup instead of an empty store.") @Nullable RestoreSpec restore,
 
-        @JsonPropertyDescription("Starts from a point in an archive instead of an empty store.") @Nullable
-        ArchiveRestoreSpec archive,
+        @JsonPropertyDescription("Starts from a point in an archive instead of an empty store.") @Nullable ArchiveRestoreSpec archive,
 
-        @JsonPropertyDescription("Copies a running etcd, and rejects writes until the cut-over.") @Nullable
-        FollowSpec follow) {}
+        @JsonPropertyDescription("Copies a running etcd, and rejects writes until the cut-over.") @Nullable FollowSpec follow) {}

@@ -16,22 +16,16 @@ public record CutoverSpec(
                 "The value of status.clusterId, so that a resource that is created again does not cut over by"
                         + " itself.")
         @Required
-        @Size(max = 16)
-        @Pattern("^[0-9a-f]{16}$")
-        String clusterId,
+        @Size(max = 16) @Pattern("^[0-9a-f]{16}$") String clusterId,
 
-        @JsonPropertyDescription("Only compare and check. This changes nothing in etcd.") @Nullable
-        Boolean dryRun,
+        @JsonPropertyDescription("Only compare and check. This changes nothing in etcd.") @Nullable Boolean dryRun,
 
         @JsonPropertyDescription("Abort if fencing etcd and copying the rest take longer. The default is 3s.")
-        @Pattern(Formats.DURATION)
-        @Nullable String maxPause,
+        @Pattern(Formats.DURATION) @Nullable String maxPause,
 
         @JsonPropertyDescription(
                 "The port at which etcd's pods serve metrics without TLS, if the client port has none.")
-        @Min(1)
-        @Max(65_535)
-        @Nullable Integer metricsPort,
+        @Min(1) @Max(65_535) @Nullable Integer metricsPort,
 
         @JsonPropertyDescription("Go live although no job watched the fence until etcd stopped. If somebody disarmed"
                 + " its alarm, its last writes are lost.")

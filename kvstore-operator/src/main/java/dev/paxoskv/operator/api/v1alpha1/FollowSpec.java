@@ -21,39 +21,31 @@ import org.jspecify.annotations.Nullable;
 public record FollowSpec(
         @JsonPropertyDescription("The StatefulSet with all members of etcd, in the same namespace.")
         @Required
-        @Size(max = 52)
-        @Pattern(FollowSpec.NAME)
-        String statefulSet,
+        @Size(max = 52) @Pattern(FollowSpec.NAME) String statefulSet,
 
         @JsonPropertyDescription(
                 "The Services that clients use. The first needs a cluster IP. The cut-over points them at"
                         + " this cluster.")
         @Required
-        @Size(min = 1, max = 10)
-        @ValidationRule(
+        @Size(min = 1, max = 10) @ValidationRule(
                 value = "self.all(s, s.matches('" + FollowSpec.NAME + "'))",
                 message = "services are names without a namespace or port")
         List<@Size(max = 63) String> services,
 
         @JsonPropertyDescription("The client port of etcd's pods and Services.")
-        @Min(1)
-        @Max(65_535)
-        @Default("2379")
+        @Min(1) @Max(65_535) @Default("2379")
         @Nullable Integer port,
 
-        @JsonPropertyDescription("The password of etcd's user root.") @Nullable
-        SecretKeySpec password,
+        @JsonPropertyDescription("The password of etcd's user root.") @Nullable SecretKeySpec password,
 
         @JsonPropertyDescription(
                 "The CA certificates that verify etcd, as PEM. They must also verify this cluster. Without"
                         + " them, etcd and its clients use no TLS.")
         @Nullable SecretKeySpec ca,
 
-        @JsonPropertyDescription("A client certificate for etcd, as PEM.") @Nullable
-        SecretKeySpec cert,
+        @JsonPropertyDescription("A client certificate for etcd, as PEM.") @Nullable SecretKeySpec cert,
 
-        @JsonPropertyDescription("The private key of cert, as PEM.") @Nullable
-        SecretKeySpec key,
+        @JsonPropertyDescription("The private key of cert, as PEM.") @Nullable SecretKeySpec key,
 
         @JsonPropertyDescription(
                 "How the host names in etcd's certificate end: with the Service, the Namespace, Svc, or the"

@@ -49,9 +49,7 @@ public record PaxosKVClusterSpec(
         @JsonPropertyDescription(
                 "The number of members: 1, 3, 5, 7 or 9. A cluster with 3 members tolerates one failure, "
                         + "a cluster with 5 members two. You can change it at any time, also with kubectl scale.")
-        @Min(1)
-        @Max(PaxosKVClusterSpec.MAX_REPLICAS)
-        @Default("3")
+        @Min(1) @Max(PaxosKVClusterSpec.MAX_REPLICAS) @Default("3")
         @SpecReplicas
         @PrinterColumn(name = "Replicas")
         @ValidationRule(
@@ -63,25 +61,19 @@ public record PaxosKVClusterSpec(
                 "The version of PaxosKV, which is also the tag of the image: MAJOR.MINOR.PATCH. Upgrade "
                         + "by one minor version at a time.")
         @Required
-        @Size(max = 63)
-        @Pattern("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$")
-        String version,
+        @Size(max = 63) @Pattern("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$") String version,
 
-        @JsonPropertyDescription("The image of the members.") @Nullable
-        ImageSpec image,
+        @JsonPropertyDescription("The image of the members.") @Nullable ImageSpec image,
 
         @JsonPropertyDescription("The volume of each member.") @Required
         StorageSpec storage,
 
-        @JsonPropertyDescription("How the operator restarts members after a change of their pods.") @Nullable
-        UpdateStrategySpec updateStrategy,
+        @JsonPropertyDescription("How the operator restarts members after a change of their pods.") @Nullable UpdateStrategySpec updateStrategy,
 
         @JsonPropertyDescription("Set this to the current time (RFC 3339) to restart all members one at a time.")
-        @Pattern("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$")
-        @Nullable String restartedAt,
+        @Pattern("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$") @Nullable String restartedAt,
 
-        @JsonPropertyDescription("When the operator replaces members whose volume is unreachable.") @Nullable
-        ReplacementSpec replacement,
+        @JsonPropertyDescription("When the operator replaces members whose volume is unreachable.") @Nullable ReplacementSpec replacement,
 
         @JsonPropertyDescription(
                 "A request to continue with the data of one member after a majority of the volumes was "
@@ -97,14 +89,12 @@ public record PaxosKVClusterSpec(
         @JsonPropertyDescription(
                 "Options of the Java virtual machine of each member, for example -Xmx2g. By default, the "
                         + "heap is half of the memory limit.")
-        @Size(max = 50)
-        @Nullable List<String> jvmOptions,
+        @Size(max = 50) @Nullable List<String> jvmOptions,
 
         @JsonPropertyDescription("Settings of the members, with the names in the configuration reference without the "
                 + "prefix paxoskv., for example protocol.tick. Settings that the operator manages are "
                 + "rejected.")
-        @Size(max = 100)
-        @ValidationRule(
+        @Size(max = 100) @ValidationRule(
                 value = "self.all(k, k.matches('^[a-z][a-z0-9]*([.-][a-z0-9]+)*$'))",
                 message = "config keys are setting names such as request-timeout or protocol.tick")
         @ValidationRule(
@@ -124,27 +114,21 @@ public record PaxosKVClusterSpec(
         @JsonPropertyDescription(
                 "The zones in which the leader should run, the best first. Other members lead if none there can."
                         + " A change restarts no member.")
-        @Size(max = 20)
-        @Nullable List<String> leaderZones,
+        @Size(max = 20) @Nullable List<String> leaderZones,
 
-        @JsonPropertyDescription("The Service that clients use.") @Nullable
-        ServiceSpec service,
+        @JsonPropertyDescription("The Service that clients use.") @Nullable ServiceSpec service,
 
-        @JsonPropertyDescription("The disruption budget. Kubernetes evicts at most one member at a time.") @Nullable
-        ToggleSpec podDisruptionBudget,
+        @JsonPropertyDescription("The disruption budget. Kubernetes evicts at most one member at a time.") @Nullable ToggleSpec podDisruptionBudget,
 
-        @JsonPropertyDescription("The network policy. Only members can connect to the peer port.") @Nullable
-        NetworkPolicySpec networkPolicy,
+        @JsonPropertyDescription("The network policy. Only members can connect to the peer port.") @Nullable NetworkPolicySpec networkPolicy,
 
-        @JsonPropertyDescription("Metrics for the Prometheus operator.") @Nullable
-        MonitoringSpec monitoring,
+        @JsonPropertyDescription("Metrics for the Prometheus operator.") @Nullable MonitoringSpec monitoring,
 
         @JsonPropertyDescription("Stops all members and keeps their volumes. Set it to false to start them again.")
         @Default("false")
         @Nullable Boolean hibernate,
 
-        @JsonPropertyDescription("Encryption of all connections.") @Nullable
-        TlsSpec tls,
+        @JsonPropertyDescription("Encryption of all connections.") @Nullable TlsSpec tls,
 
         @JsonPropertyDescription(
                 "Users and roles. By default, new clusters with TLS have the user app, which can read and write all"
@@ -155,8 +139,7 @@ public record PaxosKVClusterSpec(
         @JsonPropertyDescription(
                 "All classes of requests, with their weights and rate limits. The operator removes other classes."
                         + " Without this field, it changes none. A change restarts no member.")
-        @Size(max = 100)
-        @ValidationRule(
+        @Size(max = 100) @ValidationRule(
                 value = "self.all(a, self.exists_one(b, a.name == b.name))",
                 message = "two classes have the same name")
         @Nullable List<ClassSpec> classes,
@@ -166,8 +149,7 @@ public record PaxosKVClusterSpec(
                         + " and its files stay. A change restarts no member.")
         @Nullable ArchiveSpec archive,
 
-        @JsonPropertyDescription("How the cluster is formed. It cannot be changed.") @Nullable
-        BootstrapSpec bootstrap,
+        @JsonPropertyDescription("How the cluster is formed. It cannot be changed.") @Nullable BootstrapSpec bootstrap,
 
         @JsonPropertyDescription(
                 "A request to stop the etcd of bootstrap.follow, and to take over its Services. Removing it"
@@ -178,8 +160,7 @@ public record PaxosKVClusterSpec(
                 + " change restarts the members one at a time.")
         @Nullable MetadataSpec commonMetadata,
 
-        @JsonPropertyDescription("Additions to the pods of the members.") @Nullable
-        PodTemplateSpec podTemplate) {
+        @JsonPropertyDescription("Additions to the pods of the members.") @Nullable PodTemplateSpec podTemplate) {
 
     /** The maximum number of members of a cluster. */
     public static final int MAX_REPLICAS = 9;

@@ -9,9 +9,6 @@ import io.fabric8.generator.annotation.Size;
 public record SecretKeySpec(
         @JsonPropertyDescription("The Secret, in the same namespace.")
         @Required
-        @Size(max = 253)
-        @Pattern(BackupDestinationSpec.CLAIM)
-        String name,
+        @Size(max = 253) @Pattern(BackupDestinationSpec.CLAIM) String name,
 
-        @JsonPropertyDescription("The key in the Secret.") @Required @Size(max = 253) @Pattern("^[-._a-zA-Z0-9]+$")
-        String key) {}
+        @JsonPropertyDescription("The key in the Secret.") @Required @Size(max = 253) @Pattern("^[-._a-zA-Z0-9]+$") String key) {}

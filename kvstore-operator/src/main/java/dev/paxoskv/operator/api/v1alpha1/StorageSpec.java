@@ -20,8 +20,7 @@ public record StorageSpec(
         @JsonPropertyDescription("The size of the volume, for example 20Gi. You can increase it if the storage class "
                 + "supports this. A smaller size takes back an incomplete growth, and applies to new volumes.")
         @Required
-        @Size(max = 32)
-        @ValidationRule(
+        @Size(max = 32) @ValidationRule(
                 value = "isQuantity(self) && quantity(self).compareTo(quantity('256Mi')) >= 0",
                 message = "size must be a quantity of at least 256Mi, for example 20Gi")
         String size,
@@ -29,8 +28,7 @@ public record StorageSpec(
         @JsonPropertyDescription(
                 "The storage class. The default is that of the Kubernetes cluster. If you name another one, the operator "
                         + "replaces one member at a time and deletes its old claim. That needs three members or more.")
-        @Size(max = 253)
-        @Nullable String storageClassName,
+        @Size(max = 253) @Nullable String storageClassName,
 
         @JsonPropertyDescription(
                 "What happens to volume claims when the cluster is deleted or scaled down: Retain keeps "

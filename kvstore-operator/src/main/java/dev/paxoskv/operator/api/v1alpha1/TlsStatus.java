@@ -13,8 +13,7 @@ public record TlsStatus(
         @JsonPropertyDescription("Whether all members accept TLS.")
         boolean accepted,
 
-        @JsonPropertyDescription("When the certificate of the members, or a CA in its chain, expires.") @Nullable
-        String certificateExpiresAt,
+        @JsonPropertyDescription("When the certificate of the members, or a CA in its chain, expires.") @Nullable String certificateExpiresAt,
 
         @JsonPropertyDescription(
                 "The TLS settings of the last accepted spec. While a spec is rejected, the operator renews certificates"

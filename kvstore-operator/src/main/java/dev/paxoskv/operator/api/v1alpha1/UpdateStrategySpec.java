@@ -19,8 +19,7 @@ public record UpdateStrategySpec(
                 "How long a restarted member may take to become ready, for example 10m. After this time, "
                         + "the rollout stops. A problem that lasts this long sets the condition Stalled.")
         @Default("10m")
-        @Pattern(Formats.DURATION)
-        @Nullable String readyTimeout) {
+        @Pattern(Formats.DURATION) @Nullable String readyTimeout) {
 
     /** Whether the operator or the user restarts the members. */
     public enum Type {
