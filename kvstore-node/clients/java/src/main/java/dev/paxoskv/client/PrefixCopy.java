@@ -140,6 +140,8 @@ public final class PrefixCopy implements AutoCloseable {
                 changes.read(data -> apply(data.as(WatchEvent.class)));
             } catch (RuntimeException e) {
                 fail(e);
+            } catch (Error e) {
+                fail(new IllegalStateException("the copy has failed", e));
             }
             if (!backoff.pause(Long.MAX_VALUE)) {
                 close();
@@ -196,8 +198,11 @@ public final class PrefixCopy implements AutoCloseable {
             if (!closed) {
                 listener.accept(this);
             }
-        } catch (RuntimeException e) {
+        } catch (Throwable e) { // other languages throw checked exceptions too
             System.getLogger(PrefixCopy.class.getName()).log(System.Logger.Level.WARNING, "a listener has failed", e);
+        }
+        if (Thread.interrupted() && closed) { // an interrupt that the listener has left would end the updates
+            Thread.currentThread().interrupt();
         }
     }
 

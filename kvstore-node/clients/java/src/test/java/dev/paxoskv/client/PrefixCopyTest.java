@@ -10,10 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.client.error.CompactedException;
 import dev.paxoskv.client.model.Entry;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PrefixCopyTest extends TwoNodes {
     private static final String LISTED =
@@ -81,14 +84,22 @@ class PrefixCopyTest extends TwoNodes {
         assertThat(copy.revision()).isEqualTo(6);
     }
 
-    @Test
-    void outlastsAFailingListener() throws InterruptedException {
-        first.answers(LISTED, STREAM + event(5, JOINS));
-        PrefixCopy copy = kv.copy(Keys.prefix("e/"), changed -> {
-            throw new IllegalStateException("a bug of the program");
-        });
+    static List<Runnable> faults() {
+        return List.of(
+                () -> throwUndeclared(new IllegalStateException("a bug of the program")),
+                () -> throwUndeclared(new AssertionError("a bug of the program")),
+                () -> throwUndeclared(new IOException("a full disk")),
+                () -> Thread.currentThread().interrupt());
+    }
 
-        assertThat(copy.awaitRevision(5, PATIENCE)).isTrue();
+    @ParameterizedTest
+    @MethodSource("faults")
+    void outlastsAFailingListener(Runnable fault) throws InterruptedException {
+        first.answers(LISTED, STREAM + event(5, JOINS) + event(6, LEAVES));
+        PrefixCopy copy = kv.copy(Keys.prefix("e/"), changed -> fault.run());
+
+        assertThat(copy.awaitRevision(6, PATIENCE)).isTrue();
+        assertThat(copy.failure()).isEmpty();
     }
 
     @Test

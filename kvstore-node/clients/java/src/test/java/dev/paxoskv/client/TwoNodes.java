@@ -20,6 +20,12 @@ abstract class TwoNodes {
                 .retryFor(PATIENCE);
     }
 
+    /** Throws a checked exception without declaring it, as Kotlin does. */
+    @SuppressWarnings("unchecked")
+    static <T extends Throwable> void throwUndeclared(Throwable failure) throws T {
+        throw (T) failure;
+    }
+
     @AfterEach
     void stop() throws IOException {
         first.close();

@@ -18,8 +18,8 @@ import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.Terms;
 import dev.paxoskv.client.internal.http.WatchMonitor;
+import dev.paxoskv.client.model.WatchEvent;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,7 +136,19 @@ class WatchTest extends TwoNodes {
     void leavesAMemberThatStaysBehindTheCluster() {
         first.answers(STREAM + progress(4).repeat(3));
 
-        assertMovesToSecond(PATIENCE, json("{}"));
+        assertMovesToSecond(Duration.ofNanos(1), json("{}"));
+    }
+
+    @Test
+    void oldReportsInTheBufferDoNotCountAgainstTheMember() {
+        first.answers(STREAM + progress(4).repeat(5) + change(5), problem(410, "compacted", "none"));
+        List<Long> seen = new ArrayList<>();
+        try (RestClient rest =
+                new RestClient(() -> new Http(null, PATIENCE), List.of(URI.create(first.url())), Terms.LIBRARY)) {
+            new EventStream(rest, KeyCalls.WATCH, new WatchMonitor(rest, PATIENCE, client -> 9), reasons -> {})
+                    .read(data -> !seen.add(data.as(WatchEvent.class).revision()));
+        }
+        assertThat(seen).containsExactly(5L);
     }
 
     @Test
@@ -146,7 +158,7 @@ class WatchTest extends TwoNodes {
         AtomicInteger reads = new AtomicInteger();
         Supplier<String> file = () -> {
             if (reads.incrementAndGet() == 2) {
-                throw new UncheckedIOException(new IOException("no such file"));
+                throwUndeclared(new IOException("no such file"));
             }
             return reads.get() == 3 ? "" : "t" + reads;
         };

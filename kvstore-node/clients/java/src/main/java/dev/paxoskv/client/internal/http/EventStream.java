@@ -192,6 +192,7 @@ public final class EventStream {
             throws IOException {
         EventReader events = new EventReader(reply.body(), maxEventBytes);
         boolean first = true;
+        long waitingSince = System.nanoTime();
         for (EventReader.Event event = events.next(); event != null; event = events.next()) {
             Answer data = new Answer(route.endpoint(), reply.status(), reply.headers(), event.data());
             // a problem in the middle of a large event continues its line, and so loses its type
@@ -207,13 +208,14 @@ public final class EventStream {
                 backoff = new Backoff();
             }
             if (event.type().isEmpty()) {
-                monitor.saw(event.id());
+                monitor.changed(event.id());
             } else if (event.type().equals("progress")) {
-                monitor.progressed(last);
+                monitor.progressed(last, System.nanoTime() - waitingSince);
             }
             listener.progress(last);
             served |= !first; // a member that is cut off sends the first event too
             first = false;
+            waitingSince = System.nanoTime();
         }
         client.routes().avoid(route);
         served = true;

@@ -24,7 +24,7 @@ public final class SuppliedToken implements Login {
                 last = token;
                 return token;
             }
-        } catch (RuntimeException e) {
+        } catch (Throwable e) { // other languages throw checked exceptions too
             if (last.isEmpty()) {
                 throw e;
             }

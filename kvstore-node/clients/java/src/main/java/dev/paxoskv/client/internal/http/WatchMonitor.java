@@ -22,11 +22,13 @@ public final class WatchMonitor {
     private boolean started;
     private long highest;
     private long expected;
+    private long waitedNanos;
 
     /**
      * Creates the checks for one watch.
      *
-     * @param interval the silence after which the member is asked whether it is ready
+     * @param interval the silence after which the member is asked whether it is ready, and the time that it has to
+     *     catch up
      * @param revision returns the revision of the cluster with a linearizable read
      */
     public WatchMonitor(RestClient client, Duration interval, ToLongFunction<RestClient> revision) {
@@ -105,14 +107,30 @@ public final class WatchMonitor {
         }
     }
 
+    /** Notes an event with changes. What follows it can be as old as it is. */
+    void changed(long reached) {
+        saw(reached);
+        waitedNanos = 0;
+    }
+
     /**
-     * Throws if the stream has not reached the revision that the cluster had at its previous report. This also works behind a
-     * load balancer, where another member answers the check for readiness.
+     * Throws if the stream stays behind the revision that the cluster had at an earlier report. This also works behind a load
+     * balancer, where another member answers the check for readiness.
+     *
+     * <p>Only the time that the reader has waited for reports counts against the member. Those that a slow reader finds in its
+     * buffers are old, and the changes behind them may be compacted at all members.
+     *
+     * @param nanos how long the reader has waited for this report
      */
-    void progressed(long reached) throws IOException {
+    void progressed(long reached, long nanos) throws IOException {
         if (reached < expected) {
-            throw new IOException("the node is lagging: it has revision " + reached + " of " + expected);
+            waitedNanos += nanos;
+            if (waitedNanos >= interval.toNanos()) {
+                throw new IOException("the node is lagging: it has revision " + reached + " of " + expected);
+            }
+            return;
         }
+        waitedNanos = 0;
         expected = started ? sample() : 0;
         started = true;
     }
