@@ -80,6 +80,27 @@ class LeaseTest extends TwoNodes {
     }
 
     @Test
+    void aLostLeaseIsNotRenewedAlthoughTheClusterStillHasIt() throws Exception {
+        first.always("POST /api/v1/leases/1f/keepalive", GRANTED);
+        CompletableFuture<Thread> renewer = new CompletableFuture<>();
+        try (RestClient rest = ofFirst();
+                LeaseRenewal renewal = LeaseRenewal.start(
+                        rest,
+                        "1f",
+                        PATIENCE,
+                        Duration.ofMillis(1),
+                        System.nanoTime(),
+                        seconds -> renewer.complete(Thread.currentThread()))) {
+            Thread thread = renewer.get();
+
+            renewal.giveUp("lost", Duration.ZERO);
+
+            thread.join();
+            assertThat(renewal.isValid()).isFalse();
+        }
+    }
+
+    @Test
     void aLockKeepsItsLeaseAcrossAFailoverAndEndsWithItsClient() throws InterruptedException {
         first.answers(GRANTED, LOCKED, CLOSE);
         second.answers(json("{'key':'job/1f','revision':'9'}"), json("{}"));
@@ -116,6 +137,28 @@ class LeaseTest extends TwoNodes {
 
         assertThatThrownBy(lock::get).hasCauseInstanceOf(InterruptedException.class);
         assertThat(first.nextRequest()).startsWith(REVOCATION);
+    }
+
+    @Test
+    void anInterruptDoesNotCancelARevocation() throws Exception {
+        first.answers(GRANTED);
+        Lease lease = kv.leases().hold(PATIENCE);
+        FutureTask<Boolean> interrupted = new FutureTask<>(() -> {
+            lease.close();
+            return Thread.interrupted();
+        });
+        Thread thread = new Thread(interrupted);
+        first.always(REVOCATION, SILENCE);
+        thread.start();
+        while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+
+        thread.interrupt();
+        second.answers(json("{}"));
+
+        assertThat(interrupted.get()).isTrue();
+        assertThat(second.requests()).singleElement().asString().startsWith(REVOCATION);
     }
 
     @Test

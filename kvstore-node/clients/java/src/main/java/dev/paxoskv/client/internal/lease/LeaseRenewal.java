@@ -265,12 +265,15 @@ public final class LeaseRenewal implements AutoCloseable {
     }
 
     /**
-     * Ends the renewal, and revokes the lease, also in an interrupted thread. If that fails in this time, the lease expires. It
+     * Ends the renewal, and revokes the lease, which no interrupt cancels. If that fails in this time, the lease expires. It
      * retries only while a node answers, so that a cluster that is down does not hold up the end of a program.
      */
     public void revoke(RestClient through, Duration time) {
         close();
-        boolean interrupted = Thread.interrupted();
+        Daemons.await(List.of(Daemons.start("paxoskv-revoke-" + id, () -> sendRevocation(through, time))), time);
+    }
+
+    private void sendRevocation(RestClient through, Duration time) {
         long start = System.nanoTime();
         LongSupplier left = () -> time.toNanos() - (System.nanoTime() - start);
         try {
@@ -282,10 +285,6 @@ public final class LeaseRenewal implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             // the renewal has stopped
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 
