@@ -122,6 +122,7 @@ def upgrade_under_writes(release: Release, ca: str) -> Json:
     say(f"writes: {report}")
     expect(before.isdisjoint(pod["metadata"]["uid"] for pod in pods), "each member has restarted")
     expect(report["lost"] == 0, "no acknowledged write is lost")
+    expect(not report["failed"], f"no write has failed: {report}")
     return report
 
 

@@ -59,6 +59,9 @@ public final class EtcdServer {
 
     private static final int EVENT_LOOP_THREADS = 2;
 
+    /** HTTP/1.1 can announce the end of a connection only in a response. Without that, the client's next request may fail. */
+    private static final Duration LINGER = Duration.ofSeconds(1);
+
     // The ports for metrics have small limits of their own, so that clients and probes cannot crowd each other out.
     private static final int METRICS_CONNECTIONS = 1000;
     private static final int METRICS_STREAMS = 16;
@@ -207,9 +210,14 @@ public final class EtcdServer {
     }
 
     /** Accepts no more connections, and tells all clients to use another node for their next calls. Active calls continue. */
-    public synchronized void drain() {
+    public void drain() {
+        drain(LINGER);
+    }
+
+    /** The same with another time for which an idle connection with HTTP/1.1 stays open. */
+    public synchronized void drain(Duration linger) {
         if (running != null) {
-            running.drain();
+            running.drain(linger);
         }
     }
 
@@ -319,15 +327,15 @@ public final class EtcdServer {
                     new PortBudgets(METRICS_CONNECTIONS, METRICS_CONNECTIONS, 0, memory), METRICS_STREAMS, 0);
         }
 
-        void drain() {
+        void drain(Duration linger) {
             clientPorts.forEach(port -> port.server().shutdown());
-            http.drain();
+            http.drain(linger);
             api.drain();
         }
 
         void stop(Duration patience) {
             long end = System.nanoTime() + patience.toNanos();
-            drain();
+            drain(Duration.ZERO);
             try {
                 for (ClientPort port : clientPorts) {
                     port.server().awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS);

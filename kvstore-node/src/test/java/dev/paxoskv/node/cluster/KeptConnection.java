@@ -81,7 +81,7 @@ public final class KeptConnection implements AutoCloseable {
     }
 
     /** Waits until the node closes the connection. Returns false if the node sends another byte. */
-    boolean endsQuietly() throws IOException {
+    public boolean endsQuietly() throws IOException {
         return in.read() < 0;
     }
 

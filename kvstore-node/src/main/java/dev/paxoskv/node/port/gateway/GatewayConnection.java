@@ -23,6 +23,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleStateEvent;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class GatewayConnection extends SimpleChannelInboundHandler<HttpObject> implements HttpAnswer.Output {
     /** The event that ends the connection as soon as it has no request. */
     static final Object DRAIN = new Object();
+
+    /** The event that gives an idle connection time for a last request, whose response tells the client to leave. */
+    record Linger(Duration time) {}
 
     private final Channel channel;
     private final ClientConnection connection;
@@ -43,6 +47,7 @@ final class GatewayConnection extends SimpleChannelInboundHandler<HttpObject> im
     private boolean knowsChunks;
     private long restOfChunk;
     private boolean closing;
+    private boolean lingers;
 
     /** @param headLimit the handler that limits the heads of this connection */
     GatewayConnection(Channel channel, HttpRequests requests, HeadLimit headLimit, HttpLimits limits) {
@@ -168,7 +173,16 @@ final class GatewayConnection extends SimpleChannelInboundHandler<HttpObject> im
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event.equals(DRAIN)) {
+        if (event instanceof Linger(Duration time)) {
+            closing = true;
+            lingers = true;
+            connection
+                    .scope()
+                    .schedule(
+                            connection.loop(),
+                            time,
+                            () -> closeIf(!context.isRemoved() && request == null && answer == null, context));
+        } else if (event.equals(DRAIN) && !lingers) {
             closing = true;
             closeIf(request == null && answer == null, context);
         } else if (event instanceof IdleStateEvent) {

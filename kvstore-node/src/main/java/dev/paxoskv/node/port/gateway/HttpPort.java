@@ -98,8 +98,12 @@ public final class HttpPort {
                 .addLast(new GatewayConnection(channel, requests, headLimit, limits));
     }
 
-    /** Closes connections without a request. Other connections close after their response. */
-    public void drain() {
+    /** Closes each connection after its next response, or if it has no request after this time. A later call does not shorten that. */
+    public void drain(Duration linger) {
+        if (linger.isPositive()) {
+            connections.forEach(
+                    channel -> channel.pipeline().fireUserEventTriggered(new GatewayConnection.Linger(linger)));
+        }
         connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(GatewayConnection.DRAIN));
     }
 

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.probes.EtcdProbe;
+import dev.paxoskv.node.cluster.KeptConnection;
+import dev.paxoskv.node.port.EtcdServer;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTP/1.1 on the port of the gRPC API. The expected answers are those of an etcd 3.7. */
 class HttpOnGrpcPortTest {
@@ -489,6 +492,26 @@ class HttpOnGrpcPortTest {
             while (socket.getInputStream().read() >= 0) {
                 // the rest of the answer
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anIdleConnectionHasTimeForALastRequest(boolean asks) throws Exception {
+        EtcdServer server = etcd.server();
+        try (KeptConnection kept = new KeptConnection(server.start("127.0.0.1", 0))) {
+            int usual = kept.put("k", "v");
+            assertThat(kept.hasEnded()).isFalse();
+            server.drain(asks ? Duration.ofHours(1) : Duration.ofMillis(1));
+            if (asks) {
+                // the first one can overtake the event of the drain
+                while (!kept.hasEnded()) {
+                    assertThat(kept.put("k", "v")).isEqualTo(usual);
+                }
+            }
+            assertThat(kept.endsQuietly()).isTrue();
+        } finally {
+            server.stop(Duration.ZERO);
         }
     }
 
