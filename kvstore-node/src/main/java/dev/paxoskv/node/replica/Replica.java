@@ -213,7 +213,9 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         if (!around.space().isStalled() && threads.state().appliedSlot() < protocol.waitsForDiskUpTo()) {
             return new Phase.Now(State.SERVING, Failures.HUNG_DISK);
         }
-        return protocol.needsSnapshot() ? new Phase.Now(State.SERVING, Failures.LAGGING) : now;
+        return protocol.needsSnapshot()
+                ? new Phase.Now(State.SERVING, Failures.LAGGING + ": " + threads.snapshotProgress())
+                : now;
     }
 
     private void submit(CoreInput request, CompletableFuture<?> future) {

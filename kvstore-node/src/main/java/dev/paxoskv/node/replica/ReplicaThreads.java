@@ -220,6 +220,10 @@ final class ReplicaThreads {
         return readers;
     }
 
+    String snapshotProgress() {
+        return fetcher.progress();
+    }
+
     private void fetchSnapshot(MemberId from) {
         fetcher.fetch(from);
     }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
@@ -52,7 +53,11 @@ final class SnapshotFetcher implements Worker.Task {
     private final InstallSpaceCheck room;
 
     /** The last complete snapshot. The applier closes it when it has read the file. */
-    private @Nullable StagedSnapshot complete;
+    private volatile @Nullable StagedSnapshot complete;
+
+    // Of all attempts since the last installation, so that one that keeps failing shows no progress.
+    private final LongAccumulator mostReceived = new LongAccumulator(Math::max, 0);
+    private final LongAccumulator mostInstalled = new LongAccumulator(Math::max, 0);
 
     private long nextProgressNanos;
     private boolean rejected;
@@ -89,6 +94,22 @@ final class SnapshotFetcher implements Worker.Task {
         mailbox.put(from);
     }
 
+    /** How far the best attempt has come. The operator tells a slow snapshot from a stalled one by this text. Thread-safe. */
+    String progress() {
+        StagedSnapshot last = complete;
+        return mostReceived.get() + " bytes received, "
+                + Math.max(mostInstalled.get(), last == null ? 0 : last.readBytes()) + " installed";
+    }
+
+    private void forget(StagedSnapshot last) {
+        mostInstalled.accumulate(last.readBytes());
+        complete = null;
+        if (!applier.canInstall(last.header().slot())) {
+            mostReceived.reset();
+            mostInstalled.reset();
+        }
+    }
+
     /** Cancels the current transfer. Thread-safe. */
     void stop() {
         stopping = true;
@@ -96,7 +117,8 @@ final class SnapshotFetcher implements Worker.Task {
 
     @Override
     public boolean polls() {
-        return rejected || (complete != null && !complete.isClosed());
+        StagedSnapshot last = complete;
+        return rejected || (last != null && !last.isClosed());
     }
 
     @Override
@@ -118,6 +140,9 @@ final class SnapshotFetcher implements Worker.Task {
         }
         if (asked.isEmpty() || rejected) {
             return;
+        }
+        if (complete != null) {
+            forget(complete);
         }
         MemberId from = asked.getLast();
         try {
@@ -186,6 +211,7 @@ final class SnapshotFetcher implements Worker.Task {
                     room.require();
                     LargeValues.requireHeapFor(frame.length);
                     staged.append(frame);
+                    mostReceived.accumulate(staged.bytes());
                     requireUsable(reader.header());
                     lastNanos = nanoTime.getAsLong();
                     logProgress(staged, from, lastNanos);

@@ -20,6 +20,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The file in which another member's snapshot is collected: its frames, each with its length in front. There is one at a
@@ -36,6 +37,7 @@ final class StagedSnapshot implements AutoCloseable {
     private final SnapshotReader reader = new SnapshotReader(SnapshotSink.NONE);
     private long bytes;
     private long syncedBytes;
+    private final AtomicLong readBytes = new AtomicLong();
     private volatile boolean closed;
 
     private StagedSnapshot(Path file, FileChannel channel) {
@@ -113,10 +115,16 @@ final class StagedSnapshot implements AutoCloseable {
                     throw new SnapshotException(file + " is damaged: it has a frame of " + length + " bytes");
                 }
                 again.accept(in.readNBytes(length));
+                readBytes.addAndGet(length);
             }
         } catch (EOFException cutShort) {
             throw new SnapshotException(file + " is damaged: it is truncated", cutShort);
         }
+    }
+
+    /** How far {@link #readInto} is. Thread-safe. */
+    long readBytes() {
+        return readBytes.get();
     }
 
     /** Frees the space of a complete snapshot that was read. The next transfer still waits for {@link #close}. */

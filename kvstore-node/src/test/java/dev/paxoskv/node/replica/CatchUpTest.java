@@ -79,6 +79,30 @@ class CatchUpTest {
     }
 
     @Test
+    void reportsHowFarItsBestTransferHasCome() {
+        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options())) {
+            Replica first = cluster.start(0);
+            cluster.start(1);
+            writeUntilTruncated(cluster, first);
+            CompletableFuture<Replica> late = new CompletableFuture<>();
+            List<String> atSecondFrame = new CopyOnWriteArrayList<>();
+            cluster.frames = frame -> {
+                if (frame == 1) {
+                    await(() -> late.join().status().detail().contains("bytes"));
+                    atSecondFrame.add(late.join().status().detail());
+                }
+                return frame < 2 || atSecondFrame.size() > 2;
+            };
+            late.complete(cluster.start(2));
+            assertSameState(late.join(), first);
+            // the operator knows the start of this text
+            assertThat(atSecondFrame.get(1))
+                    .startsWith("this member is lagging and copies the state of another member: ")
+                    .isNotEqualTo(atSecondFrame.get(0));
+        }
+    }
+
+    @Test
     void restartsTransferWithoutProgress() {
         try (LocalReplicas cluster = new LocalReplicas(directory, 3, options())) {
             Replica first = cluster.start(0);

@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.status;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.act.Outcome;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
@@ -28,6 +29,9 @@ final class Stalls {
     /** Members may be down during these steps, which take as long as the data needs. */
     private static final Set<Why> AT_WORK = Set.of(Why.RECOVERING, Why.RESTORING, Why.CATCHING_UP, Why.SETTLING);
 
+    /** How a member's status begins while it receives a snapshot. After release 0.3, its progress follows. */
+    private static final String COPIES = "this member is lagging and copies the state of another member";
+
     private final Findings found;
     private final ClusterObservation seen;
     private final List<Condition> conditions;
@@ -55,16 +59,18 @@ final class Stalls {
             return Stream.concat(certificate().stream(), new ExcludedMembers(found).stall().stream())
                     .toList();
         }
+        boolean copies = waitsOnlyForSnapshots();
         return Stream.of(
                         stop(),
                         certificate(),
                         new ExcludedMembers(found).stall(),
-                        waiting(),
+                        waiting().filter(stall -> !copies || !isWaitForMember(stall)),
                         missingPods(),
                         job(),
-                        degraded(),
+                        degraded().filter(stall -> !copies || !isWaitForMember(stall)),
                         unstartedPod(),
                         learner(),
+                        snapshots(),
                         Optional.ofNullable(found.takeover()).flatMap(this::takeover),
                         reported("UsersNotApplied", "edit pkv " + name),
                         reported("ClassesNotApplied", "edit pkv " + name),
@@ -219,6 +225,7 @@ final class Stalls {
             NodeReport report = pod.report();
             if (membership != null
                     && report != null
+                    && !detail(pod).startsWith(COPIES)
                     && membership
                             .member(report.memberId())
                             .filter(member -> !member.voter() && !member.caughtUp())
@@ -230,6 +237,47 @@ final class Stalls {
             }
         }
         return Optional.empty();
+    }
+
+    private String detail(PodView pod) {
+        return Optional.ofNullable(found.seen().statuses().get(pod.ordinal()))
+                .map(AdminWire.Status::detail)
+                .orElse("");
+    }
+
+    private boolean waitsOnlyForSnapshots() {
+        List<PodView> unready = seen.pods().stream().filter(pod -> !pod.ready()).toList();
+        return !unready.isEmpty()
+                && unready.stream().allMatch(pod -> detail(pod).startsWith(COPIES));
+    }
+
+    private static boolean isWaitForMember(Stall stall) {
+        return Set.of("MemberDown", "RolloutStalled", "WaitingForQuorum").contains(stall.reason());
+    }
+
+    /** The log index stands still during a snapshot, so only the progress that the member reports counts. */
+    private Optional<Stall> snapshots() {
+        return seen.pods().stream()
+                .filter(pod -> detail(pod).startsWith(COPIES + ":"))
+                .findFirst()
+                .map(pod -> {
+                    String podName = Names.pod(name, pod.ordinal());
+                    String cause = "the snapshot for " + podName + " does not advance"
+                            + detail(pod).substring(COPIES.length());
+                    return Stall.possible("CatchingUp", kubectl.advise(cause, "logs " + podName))
+                            .about(cause);
+                });
+    }
+
+    /** Kubernetes reports a missing class only in the events of the claim. */
+    private String missingVolume(PodView pod) {
+        return seen.claims().stream()
+                .filter(claim ->
+                        claim.ordinal() == pod.ordinal() && claim.size().blank())
+                .findFirst()
+                .map(claim -> "; its PVC has no volume of the storage class "
+                        + claim.storageClass().actual())
+                .orElse("");
     }
 
     private String advice(String reason, String text) {
@@ -262,7 +310,8 @@ final class Stalls {
                 .findFirst()
                 .map(pod -> {
                     String podName = Names.pod(name, pod.ordinal());
-                    String cause = podName + " does not answer" + (pod.trouble() == null ? "" : ": " + pod.trouble());
+                    String cause = podName + " does not answer" + (pod.trouble() == null ? "" : ": " + pod.trouble())
+                            + missingVolume(pod);
                     String command = "describe pod/" + podName + " pvc/" + Names.claim(name, pod.ordinal());
                     return Stall.possible("MemberDown", kubectl.advise(cause, command))
                             .about(podName);

@@ -35,6 +35,14 @@ public final class Answers {
                 placement, excluded);
     }
 
+    /** The status of a member that says why it is not ready. */
+    public static AdminWire.Status unready(String memberId, String clusterId, String detail) {
+        MemberList none = new MemberList(0, false, List.of(), List.of());
+        return new AdminWire.Status(
+                memberId, "", "", "serving", detail, false, 0, 0, 0, clusterId, "", "", "", "", none, 0, "1.0.0", null,
+                null);
+    }
+
     /** The answer of the member with this id. */
     public static Cluster cluster(
             String clusterId, String memberId, Cluster.@Nullable Leader leader, MemberList members) {

@@ -2,6 +2,7 @@ package dev.paxoskv.operator.status;
 
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.act.Outcome;
+import dev.paxoskv.operator.admin.Answers;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
@@ -79,7 +80,7 @@ final class Sample {
                 new PodView(ordinal, uid, true, false, false, false, false, false, TlsStage.OFF, null, report));
     }
 
-    void out(int ordinal, Exclusion cause, State state) {
+    void out(int ordinal, @Nullable Exclusion cause, State state) {
         NodeReport report = new NodeReport("m" + ordinal, CLUSTER_ID, false, 1, List.of(), cause);
         pods.put(
                 ordinal,
@@ -95,6 +96,17 @@ final class Sample {
                         TlsStage.OFF,
                         null,
                         report));
+    }
+
+    /** A member that receives a snapshot. */
+    void copies(int ordinal, String progress) {
+        out(ordinal, null, State.STUCK);
+        statuses.put(
+                ordinal,
+                Answers.unready(
+                        "m" + ordinal,
+                        CLUSTER_ID,
+                        "this member is lagging and copies the state of another member" + progress));
     }
 
     /** The states of a pod that is not ready. */

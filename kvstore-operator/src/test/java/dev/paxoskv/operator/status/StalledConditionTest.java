@@ -145,4 +145,22 @@ class StalledConditionTest {
         assertThat(sample.find(new Action.TransferLeader(1, "m1"), done, "Stalled"))
                 .isPresent();
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CATCHING_UP", "STARTING", "STALLED", "UNSAFE"})
+    void snapshotStallsOnlyWithoutProgress(Why why) {
+        Action wait = new Action.Wait(why, "waiting");
+        sample.learner = why == Why.CATCHING_UP ? 2 : -1;
+        for (int bytes = 0; bytes < 3; bytes++) {
+            sample.copies(2, ": " + bytes + " bytes");
+            assertThat(afterMinutes(9, wait)).isEmpty();
+        }
+        assertThat(afterMinutes(2, wait)).startsWith("CatchingUp: the snapshot for demo-2 does not advance: 2 bytes");
+        sample.copies(2, "");
+        assertThat(afterMinutes(60, wait))
+                .as("an older member reports no progress")
+                .isEmpty();
+        sample.notReady(1, "old", State.STUCK, null);
+        assertThat(afterMinutes(11, wait)).as("another member is down").isNotEmpty();
+    }
 }
