@@ -43,6 +43,10 @@ class RootPasswordIT {
 
             Await.until(second::output, TestCluster.PATIENCE, () -> get(1, STATUS) == 200);
             assertThat(get(1, "/api/v1/auth/me")).isEqualTo(503);
+            for (String other : List.of("/api/v1/cluster", STATUS + "/", STATUS + "?x=1")) {
+                assertThat(get(1, other)).as(other).isEqualTo(503);
+            }
+            assertThat(ask(1, "/api/v1/admin/bootstrap", "{}")).isEqualTo(503);
             CommandLineRun add = CommandLineRun.of(
                     "member", "add", url(1), "--endpoints", url(0), "--user", "root:secret", "--timeout", "2m");
             assertThat(add.exitCode()).as("%s", add).isZero();
