@@ -3,6 +3,7 @@ package dev.paxoskv.node.etcdclient;
 import dev.paxoskv.node.input.Visible;
 import io.grpc.Status;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.Objects;
@@ -29,6 +30,9 @@ public final class StoreFailure extends RuntimeException {
             return "no answer in time";
         }
         Throwable cause = status.getCause();
+        if (cause instanceof NoRouteToHostException) {
+            return "no route to host"; // Netty's message begins with "null"
+        }
         String text = cause == null || cause.getMessage() == null ? description : cause.getMessage();
         return Visible.line(text.substring(0, Math.min(text.length(), LONGEST_CAUSE)));
     }
@@ -38,7 +42,9 @@ public final class StoreFailure extends RuntimeException {
             return "; log in with the role root, by " + prefix + "user or " + prefix + "cert";
         }
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof ConnectException || cause instanceof UnknownHostException) {
+            if (cause instanceof ConnectException
+                    || cause instanceof NoRouteToHostException
+                    || cause instanceof UnknownHostException) {
                 return "";
             }
         }

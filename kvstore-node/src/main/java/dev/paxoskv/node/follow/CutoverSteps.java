@@ -53,7 +53,7 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
         revisions.catchUpUsers(following);
         refuse(obstacles.all()); // minutes may have passed
         obstacles.risks().forEach(warning -> progress.accept("warning: " + warning));
-        refuse(observer.rehearse());
+        refuse(observer.rehearse(clientSwitch instanceof ExternalSwitch));
         for (int round = 1; !prepared; round++) {
             long start = System.nanoTime();
             leases.poll(following);

@@ -196,7 +196,7 @@ public final class Follower {
         long compared = unreportedComparison.get();
         List<String> all = new ArrayList<>(found);
         all.add(hasCaughtUp ? "" : "the follower has not caught up yet");
-        all.add(tasks.error());
+        all.addAll(tasks.distinctErrors());
         all.removeIf(String::isEmpty);
         if (compared != 0 || !all.equals(reported) || System.nanoTime() - nextReport >= 0) {
             target.report(progress().addAllObstacles(all).setComparedRevision(compared));

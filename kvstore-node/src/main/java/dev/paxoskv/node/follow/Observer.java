@@ -97,18 +97,18 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
         return signal;
     }
 
-    /** Tries before the pause all that it will need after the switch, and returns what would fail then. */
-    List<String> rehearse() {
+    /** Tries before the pause all that it will need after the switch, and returns what would fail then. An external switch vouches for the stop. */
+    List<String> rehearse(boolean isExternal) {
         survey = takeSurvey();
         List<String> found = new ArrayList<>();
         presence()
                 .silent()
                 .forEach(member -> found.add("cannot observe etcd's " + member
                         + ". Add it to --source, or add --assume-stopped if it has stopped"));
-        if (survey.getMembersList().stream().anyMatch(member -> member.getOwnUrlsCount() == 0)) {
+        if (!isExternal && survey.getMembersList().stream().anyMatch(member -> member.getOwnUrlsCount() == 0)) {
             warn("a peer port of etcd is out of reach, so nothing can prove its stop."
                     + " If the switch stops etcd, add --assume-stopped");
-        } else if (!settings.stop().isAssumed()) {
+        } else if (!isExternal && !settings.stop().isAssumed()) {
             progress.accept("if --switch removes etcd's pods or machines, it needs --assume-stopped");
         }
         if (found.isEmpty() && !running.isEmpty() && !settings.assumesNoClients()) {

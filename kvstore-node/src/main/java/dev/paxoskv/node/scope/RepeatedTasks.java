@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -109,6 +110,13 @@ public class RepeatedTasks implements AutoCloseable {
     /** Why tasks fail at present; empty if none does. */
     public String error() {
         return String.join("; ", errors.values());
+    }
+
+    /** The same, but of several tasks that fail for one cause only the first. */
+    public List<String> distinctErrors() {
+        Map<String, String> byCause = new LinkedHashMap<>();
+        errors.forEach((what, message) -> byCause.putIfAbsent(message.replace("cannot " + what, ""), message));
+        return List.copyOf(byCause.values());
     }
 
     /** Waits until a task fails for good, and throws its exception. Returns if this thread is interrupted. */
