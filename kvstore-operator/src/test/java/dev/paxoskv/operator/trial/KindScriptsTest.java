@@ -52,6 +52,18 @@ class KindScriptsTest {
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.callsWith("kind create")).isEmpty();
+        assertThat(run.callsWith("rollout restart")).hasSize(1);
+    }
+
+    @Test
+    void upDoesNotRestartANewOperator() throws IOException {
+        Run run = new StubbedCopy(directory)
+                .withTools(TOOLS)
+                .failing("kubectl --context kind-paxoskv -n paxoskv-system get deployment")
+                .run("up");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.callsWith("rollout restart")).isEmpty();
     }
 
     /** The new images have the same tag, so nothing else restarts the members. */
