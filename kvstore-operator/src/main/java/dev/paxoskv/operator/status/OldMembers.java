@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the settings that members ignore or reject. Three releases report the version 0.1, so their feature level tells them apart. */
@@ -18,7 +20,11 @@ final class OldMembers {
     private static final int SECOND_RELEASE = 9;
     private static final int THIRD_RELEASE = 11;
     private static final int FOURTH_RELEASE = 14;
-    private static final int AFTER_FOURTH_RELEASE = Integer.MAX_VALUE;
+    private static final int FIFTH_RELEASE = 15;
+    private static final int AFTER_FIFTH_RELEASE = Integer.MAX_VALUE;
+
+    /** The minor version of this build. Members that report it count as current. */
+    static final int OWN_MINOR = 3;
 
     /** The starts of the keys of {@code spec.config} that each release has added, with hyphens in place of dots. */
     private static final Map<Integer, Pattern> ADDED_KEYS = Map.of(
@@ -32,10 +38,12 @@ final class OldMembers {
                     "advertise-client-urls|cluster-(founding-delay|members|strict-reconfig-check)"
                             + "|decompress-bodies|grpc-on-http-port|leader-priority|listen-|login-(?!required|root-)|max-request-bytes"
                             + "|max-txn-ops|member-|memory-limit|peer-tls-(?!client)|storage-data-quota|watch-progress-interval"),
-            AFTER_FOURTH_RELEASE,
+            FIFTH_RELEASE,
             Pattern.compile("cluster-(exit-when-excluded|prepare-reservations)|compaction-revisions-interval"
-                    + "|grpc-keepalive-min-time|peer-tls-client-"
-                    + "|login-(required|root-password-file)|storage-(compare-interval|shared-directory)"));
+                    + "|login-required|storage-shared-directory"),
+            AFTER_FIFTH_RELEASE,
+            Pattern.compile(
+                    "grpc-keepalive-min-time|peer-tls-client-|login-root-password-file|storage-compare-interval"));
 
     private record Setting(String name, int level, boolean isUsed) {}
 
@@ -43,14 +51,22 @@ final class OldMembers {
 
     /** Returns the warning; empty if the members that answer obey the whole spec. */
     static Optional<String> warning(PaxosKVClusterSpec spec, Collection<AdminWire.Status> members) {
+        return warning(spec, members, OWN_MINOR);
+    }
+
+    static Optional<String> warning(PaxosKVClusterSpec spec, Collection<AdminWire.Status> members, int ownMinor) {
         // the level is that of the cluster, and a member that lags reports an older one
         OptionalInt level = members.stream()
                 .filter(member -> member.ready() && member.version().startsWith("0.1."))
                 .mapToInt(AdminWire.Status::featureLevel)
                 .max();
-        boolean hasFourth = members.stream()
-                .anyMatch(member -> member.ready() && member.version().startsWith("0.2."));
-        int oldest = level.orElse(hasFourth ? FOURTH_RELEASE : AFTER_FOURTH_RELEASE);
+        int minor = IntStream.range(1, ownMinor)
+                .filter(older -> members.stream()
+                        .anyMatch(member -> member.ready() && member.version().startsWith("0." + older + ".")))
+                .findFirst()
+                .orElse(ownMinor);
+        int oldest =
+                minor == ownMinor ? AFTER_FIFTH_RELEASE : level.orElse(minor == 2 ? FOURTH_RELEASE : FIFTH_RELEASE);
         List<String> ignored = Stream.concat(settings(spec), config(spec))
                 .filter(setting -> setting.isUsed() && oldest < setting.level())
                 .map(setting -> "spec." + setting.name())
@@ -58,7 +74,9 @@ final class OldMembers {
         return ignored.isEmpty()
                 ? Optional.empty()
                 : Optional.of("members are too old to obey " + String.join(", ", ignored) + ": set spec.version to "
-                        + (level.isPresent() ? "0.2.x, and then to " : "") + "0.3.x");
+                        + IntStream.rangeClosed(minor + 1, ownMinor)
+                                .mapToObj(next -> "0." + next + ".x")
+                                .collect(Collectors.joining(", and then to ")));
     }
 
     private static Stream<Setting> settings(PaxosKVClusterSpec spec) {

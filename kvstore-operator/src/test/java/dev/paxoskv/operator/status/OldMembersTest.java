@@ -6,6 +6,7 @@ import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.admin.Answers;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.manifests.Golden;
+import dev.paxoskv.operator.trial.BuildVersion;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,7 +59,8 @@ class OldMembersTest {
         "0.1.0-SNAPSHOT, 2, 6ede42f",
         "0.1.0-SNAPSHOT, 9, 6ede42f e026921",
         "0.1.0-SNAPSHOT, 11, 6ede42f e026921 2a2e3c3f",
-        "0.2.0, 11, 6ede42f e026921 2a2e3c3f 04b18252"
+        "0.2.0, 11, 6ede42f e026921 2a2e3c3f 04b18252",
+        "0.3.1, 11, 6ede42f e026921 2a2e3c3f 04b18252 039cfb60"
     })
     void namesEachKeyOfTheConfigThatIsNewerThanTheRelease(String version, int level, String releases)
             throws IOException {
@@ -74,8 +77,22 @@ class OldMembersTest {
         assertThat(keys).contains("alpha", "login.ttl", "peer-tls.key-file").allSatisfy(key -> {
             PaxosKVClusterSpec spec =
                     Serialization.unmarshal("---\nconfig: {" + key + ": x}", PaxosKVClusterSpec.class);
-            assertThat(OldMembers.warning(spec, members).isEmpty()).as(key).isEqualTo(known.contains("paxoskv." + key));
+            assertThat(OldMembers.warning(spec, members, 4).isEmpty())
+                    .as(key)
+                    .isEqualTo(known.contains("paxoskv." + key));
         });
+    }
+
+    @Test
+    void advisesEachMinorVersionUpToThatOfThisBuild() {
+        assertThat(BuildVersion.VERSION).as("OldMembers.OWN_MINOR").startsWith("0." + OldMembers.OWN_MINOR + ".");
+        PaxosKVClusterSpec spec =
+                Serialization.unmarshal("---\nconfig: {storage.compare-interval: 1h}", PaxosKVClusterSpec.class);
+        assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, "0.2.0", 11)), 4)
+                        .orElseThrow())
+                .endsWith("to 0.3.x, and then to 0.4.x");
+        assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, BuildVersion.FULL, 11))))
+                .isEmpty();
     }
 
     /** The node's {@code SettingSourcesTest} checks that this table is complete. */
