@@ -13,6 +13,10 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: ".status.conditions[?(@.type==\"TakenOver\")].reason"
+      name: Takeover
+      priority: 1
+      type: string
     - description: "The number of members: 1, 3, 5, 7 or 9. A cluster with 3 members tolerates one failure, a cluster with 5 members two. You can change it at any time, also with kubectl scale."
       jsonPath: .spec.replicas
       name: Replicas
@@ -1950,6 +1954,9 @@ spec:
                     type: string
                   complete:
                     description: Whether the cut-over is complete. The condition TakenOver names the current step.
+                    type: boolean
+                  guarded:
+                    description: Whether the operator also retires an etcd that is installed again under the same names. The annotation paxoskv.dev/release-etcd ends that.
                     type: boolean
                   lagMillis:
                     description: How far the copy was behind etcd at the follower's last report. It is missing while no follower reports.

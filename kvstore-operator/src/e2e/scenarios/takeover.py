@@ -119,12 +119,20 @@ def survive_the_chart(kube: Kube, etcd: str) -> None:
     kube("delete", *OBJECTS, "--wait=false")
     kube.until("the deleted Service is back", is_repaired)
 
+    def is_retired() -> bool:
+        spec = kube.get("statefulset/etcd")["spec"]
+        return bool(spec["replicas"] == 0 and spec["template"]["spec"].get("schedulingGates"))
+
+    kube("apply", "-f", "-", stdin=etcd)
+    kube.until("the etcd that was installed again is retired", lambda: is_retired() and is_repaired())
+
 
 def with_faults(site: Site) -> Json:
     """Three members with a password. One cut-over is withdrawn, and the operator dies during the next."""
     kube = site.new_namespace()
     store, etcd, operator = Store(kube), manifest(kube, 3, tls=False), site.kube.within(OPERATOR)
     start(site, kube, etcd)
+    kube("apply", "-f", "-", stdin=(ROOT / "deploy/takeover-policy.yaml").read_text())
     kube("create", "secret", "generic", "etcd", "--from-literal=root=secret")
     for command in ("user add root:secret", "auth enable"):
         kube("exec", "etcd-0", "--", "etcdctl", *command.split())
@@ -150,6 +158,25 @@ def with_faults(site: Site) -> Json:
         survive_the_chart(kube, etcd)
     held = kube("exec", "owner", "--", *etcdctl, "get", "--prefix", "go/", "--keys-only").split()
     expect(len(held) == 1 and held[0] in kube("logs", "owner"), "etcdctl has kept its lock")
+    site.clean_up()
+    return report
+
+
+def with_deletion(site: Site) -> Json:
+    """The resource is deleted while etcd is fenced and stopped. The clients continue with etcd."""
+    kube = site.new_namespace()
+    store = Store(kube)
+    start(site, kube, manifest(kube, 3, tls=False))
+    kube("annotate", *OBJECTS, "paxoskv.dev/successor=demo")
+    bootstrap = {"follow": {"statefulSet": "etcd", "services": ["etcd"]}}
+    report: Json = {}
+    with clients(kube, report):
+        site.create_cluster(kube, replicas=1, bootstrap=bootstrap, tls={"allowPlaintext": True}, networkPolicy={})
+        reach(store, "ReadyForCutover")
+        with midway(store):
+            kube("delete", "pkv/demo", "--wait=false")
+            reach(store, "DeletionHeld")
+        kube.until("the cluster is gone", lambda: not kube.items("pkv"))
     site.clean_up()
     return report
 

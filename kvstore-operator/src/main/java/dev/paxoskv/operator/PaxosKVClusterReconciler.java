@@ -11,6 +11,7 @@ import dev.paxoskv.operator.archive.ArchiveKeeper;
 import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.dependent.EtcdAccess;
 import dev.paxoskv.operator.dependent.MemberOptions;
+import dev.paxoskv.operator.dependent.MemberPod;
 import dev.paxoskv.operator.dependent.MemberSet;
 import dev.paxoskv.operator.dependent.Monitor;
 import dev.paxoskv.operator.dependent.ObjectKeeper;
@@ -27,14 +28,17 @@ import dev.paxoskv.operator.observe.SpecReading;
 import dev.paxoskv.operator.placement.PlacementKeeper;
 import dev.paxoskv.operator.plan.Action;
 import dev.paxoskv.operator.plan.Planner;
+import dev.paxoskv.operator.plan.Setbacks;
 import dev.paxoskv.operator.plan.TlsStage;
 import dev.paxoskv.operator.status.ChangedConditions;
 import dev.paxoskv.operator.status.Events;
 import dev.paxoskv.operator.status.Findings;
+import dev.paxoskv.operator.status.HeldDeletion;
 import dev.paxoskv.operator.status.IssuerNotice;
 import dev.paxoskv.operator.status.PlannedStarts;
 import dev.paxoskv.operator.status.StatusBuilder;
 import dev.paxoskv.operator.status.Unreadable;
+import dev.paxoskv.operator.takeover.CutoverFinalizer;
 import dev.paxoskv.operator.takeover.Takeover;
 import dev.paxoskv.operator.takeover.TakeoverState;
 import dev.paxoskv.operator.tls.CertificateKeeper;
@@ -46,11 +50,14 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -65,6 +72,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -80,8 +88,9 @@ import org.jspecify.annotations.Nullable;
 @ControllerConfiguration(
         name = OperatorMetrics.CLUSTERS,
         fieldManager = Names.MANAGER,
+        finalizerName = CutoverFinalizer.NAME,
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 60, timeUnit = TimeUnit.SECONDS))
-public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
+public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster>, Cleaner<PaxosKVCluster> {
 
     private final Planner planner = new Planner();
     private final PlannedStarts starts = new PlannedStarts();
@@ -174,6 +183,35 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 .orElseGet(() -> manage(cluster, context));
     }
 
+    /** Removes the finalizer itself, for the same reason as {@link PaxosKVBackupReconciler}. */
+    @Override
+    public DeleteControl cleanup(PaxosKVCluster cluster, Context<PaxosKVCluster> context) {
+        Optional<String> hold = cluster.releasesEtcd() || cluster.hasTakenOver()
+                ? Optional.empty()
+                : Unreadable.report(cluster, events).or(() -> endCutover(cluster, context));
+        if (hold.isEmpty()) {
+            var _ = context.resourceOperations().removeFinalizer();
+            return DeleteControl.noFinalizerRemoval();
+        }
+        PaxosKVClusterStatus status = HeldDeletion.status(cluster, hold.get(), clock.instant());
+        if (!status.equals(cluster.getStatus()) && StatusPatch.apply(cluster, new PaxosKVCluster(), status, context)) {
+            events.tell(cluster, true, HeldDeletion.REASON, hold.get());
+        }
+        return DeleteControl.noFinalizerRemoval().rescheduleAfter(settings.busyInterval());
+    }
+
+    /** Only reads the members' objects, because the deletion may have removed or orphaned them on purpose. */
+    private Optional<String> endCutover(PaxosKVCluster cluster, Context<PaxosKVCluster> context) {
+        ClusterObjects cached = new CachedObjects(cluster, context);
+        List<TlsStage> stages =
+                optionsOfPods(cached).stream().map(MemberOptions::tls).toList();
+        SpecReading.Rejection rejection = SpecReading.check(cluster);
+        TlsState tls = certificates.keep(cluster, rejection != null, options(cached), stages, true);
+        SpecReading spec = SpecReading.of(cluster, rejection, Setbacks.NONE, tls.desired(), clock.instant());
+        Observed seen = observer.observe(cluster, spec.intent(), tls.trust(), cached);
+        return takeover(cluster, spec, seen, false).flatMap(CutoverFinalizer::holdDeletion);
+    }
+
     private UpdateControl<PaxosKVCluster> reportUnreadable(
             PaxosKVCluster cluster, String message, Context<PaxosKVCluster> context) {
         PaxosKVClusterStatus status = Unreadable.status(cluster, message, clock.instant());
@@ -200,19 +238,20 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
             seen = observer.observe(cluster, spec.intent(), tls.trust(), new LiveObjects(cluster, client));
             action = planner.decide(seen.observation());
         }
+        PodDefaults ofCluster = MemberPod.defaults(cluster, defaults, () -> podOf(cached));
         boolean applies = !spec.intent().paused() && (spec.rejection() == null || action.mutates());
         List<String> rejected = applies ? keeper.keep(cluster, authorities(tls), context) : List.of();
         Outcome set = applies
-                ? actor.apply(cluster, setChange(cluster, spec, tls, policy, current, seen, action))
+                ? actor.apply(cluster, setChange(cluster, spec, tls, policy, current, seen, action, ofCluster))
                 : Outcome.NOTHING;
         String uid = cluster.getMetadata().getUid();
-        Outcome outcome = starts.tolerate(uid, actor.perform(cluster, seen, action, set, defaults), clock.instant());
+        Outcome outcome = starts.tolerate(uid, actor.perform(cluster, seen, action, set, ofCluster), clock.instant());
         Set<Integer> starting = starts.update(uid, seen.observation(), action, outcome, clock.instant());
         recordOutcome(cluster, seen, action, outcome);
         Monitor.Result monitoring = spec.intent().paused() ? new Monitor.Result.Unwanted() : monitor.keep(cluster);
         UserKeeper.Result applied = keepUsers(cluster, spec, tls, policy, seen);
         Boolean login = users.isLoginRequired(applied, seen.readyMember()).orElse(null);
-        ArchiveState archive = archives.keep(cluster, seen.observation(), tls.trust(), defaults)
+        ArchiveState archive = archives.keep(cluster, seen.observation(), tls.trust(), ofCluster)
                 .orElse(null);
         return report(
                 new Findings(
@@ -231,25 +270,26 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                         login,
                         keepClasses(cluster, spec, seen),
                         archive,
-                        takeOver(cluster, spec, seen, action instanceof Action.Idle && set.equals(Outcome.NOTHING))),
+                        takeover(cluster, spec, seen, action instanceof Action.Idle && set.equals(Outcome.NOTHING))
+                                .map(steps -> steps.run(context.resourceOperations()::removeFinalizer))
+                                .orElse(null)),
                 context);
     }
 
-    private @Nullable TakeoverState takeOver(PaxosKVCluster cluster, SpecReading spec, Observed seen, boolean idle) {
+    private Optional<CutoverFinalizer> takeover(PaxosKVCluster cluster, SpecReading spec, Observed seen, boolean idle) {
         Takeover.Members members = new Takeover.Members(
                 () -> observer.followProgress(seen),
                 idle && !isAtRest(spec),
                 spec.intent().paused());
         return EtcdAccess.of(cluster)
                 .map(etcd -> new Takeover(
-                                client,
-                                etcd,
-                                members,
-                                defaults,
-                                clock.instant(),
-                                text -> events.tell(cluster, false, "Takeover", text))
-                        .run())
-                .orElse(null);
+                        client,
+                        etcd,
+                        members,
+                        defaults,
+                        clock.instant(),
+                        text -> events.tell(cluster, false, "Takeover", text)))
+                .map(CutoverFinalizer::new);
     }
 
     /** Authentication comes first, so that neither a user nor a rejected spec can leave the cluster open. */
@@ -300,6 +340,12 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 .orElse(null);
     }
 
+    private static Optional<PodSpec> podOf(ClusterObjects objects) {
+        return objects.set()
+                .map(set -> set.getSpec().getTemplate().getSpec())
+                .or(() -> objects.pods().stream().findFirst().map(Pod::getSpec));
+    }
+
     private static List<MemberOptions> optionsOfPods(ClusterObjects objects) {
         return objects.pods().stream()
                 .map(pod -> MemberOptions.of(pod.getMetadata()))
@@ -317,7 +363,8 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
             LoginPolicy policy,
             @Nullable MemberOptions cached,
             Observed seen,
-            Action action) {
+            Action action,
+            PodDefaults ofCluster) {
         StatefulSet set = seen.set();
         MemberOptions current = set == null
                 ? cached
@@ -336,7 +383,7 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster> {
                 action instanceof Action.PodChange pods ? pods : null,
                 set,
                 spec.rejection() != null,
-                defaults,
+                ofCluster,
                 gated ? options.withGate() : options);
     }
 

@@ -11,6 +11,7 @@ import dev.paxoskv.operator.job.PodImage;
 import dev.paxoskv.operator.job.Runner;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,6 +22,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -180,7 +182,7 @@ public final class BackupActor {
         if (cluster == null) {
             return NotedRunner.of(backup.getStatus(), defaults);
         }
-        Runner wanted = new MemberPod(cluster, defaults).runner();
+        Runner wanted = new MemberPod(cluster, MemberPod.defaults(cluster, defaults, () -> members(cluster))).runner();
         boolean noted = backup.getStatus() != null && backup.getStatus().image() != null;
         if (noted && !backup.isMarkedForDeletion()) {
             return wanted; // saves a request for each backup that only waits for its expiry
@@ -189,5 +191,14 @@ public final class BackupActor {
                 .findFirst()
                 .map(wanted::with)
                 .orElse(wanted);
+    }
+
+    private Optional<PodSpec> members(PaxosKVCluster cluster) {
+        return Optional.ofNullable(client.apps()
+                        .statefulSets()
+                        .inNamespace(cluster.getMetadata().getNamespace())
+                        .withName(cluster.getMetadata().getName())
+                        .get())
+                .map(set -> set.getSpec().getTemplate().getSpec());
     }
 }

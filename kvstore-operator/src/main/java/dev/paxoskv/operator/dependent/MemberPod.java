@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -31,6 +32,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The pod template of the members. It does not depend on the current membership, because a change would restart pods. */
@@ -70,6 +73,23 @@ public final class MemberPod {
         this.image = image(spec, defaults.image());
         this.securityContext = PodRestrictions.ofPod(extra.securityContext(), defaults.assignsUsers());
         this.container = new MemberContainer(cluster, options);
+    }
+
+    /**
+     * The defaults for all pods of one cluster. Operators up to release 0.3 added no ids to a security context of the spec. Their
+     * clusters get none later, because a policy might reject them.
+     *
+     * @param members the members' current template; empty for a new cluster
+     */
+    public static PodDefaults defaults(
+            PaxosKVCluster cluster, PodDefaults general, Supplier<Optional<PodSpec>> members) {
+        boolean addsNoIds = Optional.ofNullable(cluster.getSpec().podTemplate())
+                .map(PodTemplateSpec::securityContext)
+                .flatMap(_ -> members.get())
+                .map(PodSpec::getSecurityContext)
+                .filter(ids -> ids.getFsGroup() == null || ids.getRunAsUser() == null)
+                .isPresent();
+        return addsNoIds ? new PodDefaults(general.image(), true) : general;
     }
 
     io.fabric8.kubernetes.api.model.PodTemplateSpec template() {

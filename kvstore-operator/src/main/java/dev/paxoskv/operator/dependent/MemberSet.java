@@ -95,6 +95,7 @@ public final class MemberSet {
                 .withAnnotations(Map.of(
                         Names.POD_SPEC, kept == null ? podSpec : annotation(kept, Names.POD_SPEC),
                         Names.RENDERING, kept == null ? rendering : annotation(kept, Names.RENDERING)))
+                .addToAnnotations(old == null ? Map.of() : classRecord(cluster, old))
                 .endMetadata()
                 .withNewSpec()
                 .withServiceName(Names.peers(name))
@@ -119,6 +120,19 @@ public final class MemberSet {
                 .withVolumeClaimTemplates(claim(cluster, old))
                 .endSpec()
                 .build();
+    }
+
+    /** Records the class of the spec before it can change, unless the claim template has that record. */
+    private static Map<String, String> classRecord(PaxosKVCluster cluster, StatefulSet old) {
+        PersistentVolumeClaim template = old.getSpec().getVolumeClaimTemplates().getFirst();
+        if (template.getMetadata().getAnnotations().containsKey(Names.STORAGE_CLASS)) {
+            return Map.of();
+        }
+        String first = ClaimClass.ofOlderTemplate(
+                template.getSpec().getStorageClassName(),
+                cluster.getSpec().storage().storageClassName(),
+                cluster.hasObservedSpec());
+        return Map.of(Names.STORAGE_CLASS, old.getMetadata().getAnnotations().getOrDefault(Names.STORAGE_CLASS, first));
     }
 
     /** Whether all pods will start anew with this spec and these options, so that another option costs no restart. */

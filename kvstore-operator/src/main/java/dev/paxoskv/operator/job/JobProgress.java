@@ -47,7 +47,18 @@ public record JobProgress(End end, String text) {
                         progress.end,
                         (progress.text.isEmpty() ? "no pod of the job runs" : progress.text) + "; " + warning
                                 + "; see kubectl -n " + namespace + " describe job " + name))
+                .or(() -> progress.betweenAttempts(job, pods))
                 .orElse(progress);
+    }
+
+    /** Kubernetes waits longer before each new pod, so the job itself fails only after minutes. */
+    private Optional<JobProgress> betweenAttempts(Job job, List<Pod> pods) {
+        boolean waits = end == End.NOT_YET
+                && !Objects.equals(job.getSpec().getBackoffLimit(), 0)
+                && pods.stream().allMatch(pod -> hasPhase(pod, "Failed"));
+        return message(pods, false)
+                .filter(_ -> waits)
+                .map(cause -> new JobProgress(end, "an attempt has failed: " + cut(cause)));
     }
 
     /** The job if it lacks a pod, or its pod if that waits without a reason. */

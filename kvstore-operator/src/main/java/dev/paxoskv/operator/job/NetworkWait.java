@@ -18,7 +18,17 @@ public final class NetworkWait {
     private static final String SCRIPT =
             "for attempt in 1 2 3 4 5; do paxoskv health --timeout 2 \"$@\"; [ $? = 5 ] || break; sleep 2; done";
 
+    /** A deleted pod begins no further attempt. */
+    private static final String REPEAT =
+            "trap 'exit 1' TERM; for attempt in 1 2 3 4; do paxoskv \"$@\" && exit; sleep 2; done; exec paxoskv \"$@\"";
+
     private NetworkWait() {}
+
+    /** Lets an idempotent command repeat in its pod instead, which saves the start of a program where the network is ready. */
+    public static Job byRepeating(Job job) {
+        job.getSpec().getTemplate().getSpec().getContainers().getFirst().setCommand(List.of("sh", "-c", REPEAT, "sh"));
+        return job;
+    }
 
     /** Returns a {@link CommandJob} with the init container. With TLS, the job must have a login. */
     public static Job before(Job job, String cluster, boolean tls) {

@@ -6,6 +6,7 @@ import dev.paxoskv.operator.api.v1alpha1.MemberStatus;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus;
+import dev.paxoskv.operator.job.FollowOptions;
 import dev.paxoskv.operator.job.JobProgress;
 import dev.paxoskv.operator.plan.BootstrapRecord;
 import dev.paxoskv.operator.plan.ClaimClass;
@@ -77,7 +78,9 @@ final class ObjectViews {
         return new RestoreJob(
                 stage,
                 version,
-                stage == RestoreJob.Stage.DONE ? RestoreResult.describe(progress.text()) : progress.text());
+                stage == RestoreJob.Stage.DONE
+                        ? RestoreResult.describe(progress.text())
+                        : FollowOptions.asFields(progress.text()));
     }
 
     static Memory memory(String cluster, PaxosKVClusterStatus status, ClusterObjects objects) {
@@ -107,12 +110,21 @@ final class ObjectViews {
                 .orElse(0L);
     }
 
-    /** The templates of older operators have no record, but their class could not change. */
-    static String storageClass(StatefulSet set) {
+    /** The template of an older operator cannot get a record, so its StatefulSet does. */
+    static String storageClass(PaxosKVCluster resource, StatefulSet set) {
         return set.getSpec().getVolumeClaimTemplates().stream()
                 .findFirst()
                 .map(ObjectViews::storageClass)
-                .map(template -> Objects.requireNonNullElse(template.requested(), template.actual()))
+                .map(template -> Objects.requireNonNullElse(
+                        template.requested(),
+                        set.getMetadata()
+                                .getAnnotations()
+                                .getOrDefault(
+                                        Names.STORAGE_CLASS,
+                                        ClaimClass.ofOlderTemplate(
+                                                template.actual(),
+                                                resource.getSpec().storage().storageClassName(),
+                                                resource.hasObservedSpec()))))
                 .orElse(ClaimClass.DEFAULT);
     }
 

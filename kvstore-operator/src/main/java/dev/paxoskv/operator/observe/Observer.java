@@ -96,6 +96,7 @@ public final class Observer {
                 set == null
                         ? null
                         : setView(
+                                resource,
                                 set,
                                 creation.missing(set, pods.keySet(), readyTimeout(resource), objects, clock.instant())),
                 claimViews,
@@ -227,7 +228,7 @@ public final class Observer {
         return statuses;
     }
 
-    private static SetView setView(StatefulSet set, @Nullable MissingPods missing) {
+    private static SetView setView(PaxosKVCluster resource, StatefulSet set, @Nullable MissingPods missing) {
         int replicas = Objects.requireNonNullElse(set.getSpec().getReplicas(), 1);
         int first = ObjectViews.firstOrdinal(set);
         return new SetView(
@@ -237,7 +238,7 @@ public final class Observer {
                 replicas == 0 ? 0 : first + replicas,
                 ObjectViews.isObserved(set),
                 ObjectViews.storage(set),
-                ObjectViews.storageClass(set),
+                ObjectViews.storageClass(resource, set),
                 tls(set.getSpec().getTemplate().getMetadata()),
                 missing);
     }

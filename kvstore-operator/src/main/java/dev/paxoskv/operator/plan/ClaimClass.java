@@ -19,6 +19,16 @@ public record ClaimClass(String actual, @Nullable String requested) {
         return storageClassName == null ? DEFAULT : storageClassName;
     }
 
+    /**
+     * The class of the spec for which an older operator created a claim template. It left no record, and a webhook may have
+     * changed the template. But the class of its spec could not change.
+     *
+     * @param isSameSpec whether the spec is still the one that the older operator saw
+     */
+    public static String ofOlderTemplate(@Nullable String inTemplate, @Nullable String inSpec, boolean isSameSpec) {
+        return nameOf(isSameSpec ? inSpec : inTemplate);
+    }
+
     /** Whether a new claim may get another class, because the spec has changed. */
     boolean isSuperseded(String wanted) {
         return requested != null && !requested.equals(wanted) && !actual.equals(wanted);

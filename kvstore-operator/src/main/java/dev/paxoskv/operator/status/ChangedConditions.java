@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the changed conditions that need an event: those that report a problem, or that all members are ready. */
+/** Selects the changed conditions that need an event: those that report a problem, or good news. */
 public final class ChangedConditions {
 
     private ChangedConditions() {}
@@ -37,7 +37,8 @@ public final class ChangedConditions {
             return ArchiveState.Reason.valueOf(condition.getReason()).isProblem();
         }
         if (condition.getType().equals(TakeoverState.CONDITION)) {
-            return TakeoverState.Reason.valueOf(condition.getReason()).isProblem();
+            return isGoodNews(condition)
+                    || TakeoverState.Reason.valueOf(condition.getReason()).isProblem();
         }
         String reported = switch (condition.getType()) {
             case "Degraded" -> condition.getReason().equals("ActionRejected") ? "" : "True";
@@ -57,5 +58,12 @@ public final class ChangedConditions {
         return known.getType().equals(condition.getType())
                 && known.getStatus().equals(condition.getStatus())
                 && known.getReason().equals(condition.getReason());
+    }
+
+    /** Whether a condition that needs an event says that all members are ready, or that they have taken over from etcd. */
+    static boolean isGoodNews(Condition condition) {
+        return condition.getType().equals("Ready")
+                || (condition.getType().equals(TakeoverState.CONDITION)
+                        && TakeoverState.Reason.valueOf(condition.getReason()).isLive());
     }
 }

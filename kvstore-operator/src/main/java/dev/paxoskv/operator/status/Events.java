@@ -68,7 +68,7 @@ public final class Events {
         String type = condition.getType();
         tell(
                 cluster,
-                !type.equals("Ready"),
+                !ChangedConditions.isGoodNews(condition),
                 type.equals(StalledCondition.TYPE) ? type : condition.getReason(),
                 condition.getMessage());
     }

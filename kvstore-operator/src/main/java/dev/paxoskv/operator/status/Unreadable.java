@@ -33,22 +33,6 @@ public final class Unreadable {
         conditions.set("Progressing", false, REASON, message);
         conditions.set("SpecAccepted", false, REASON, message);
         conditions.set(StalledCondition.TYPE, true, REASON, new Kubectl(cluster).edit(message));
-        return new PaxosKVClusterStatus(
-                generation,
-                old.clusterId(),
-                old.configEpoch(),
-                old.replicas(),
-                old.readyReplicas(),
-                old.selector(),
-                old.leader(),
-                old.version(),
-                old.members(),
-                old.tls(),
-                old.loginByDefault(),
-                old.loginRequired(),
-                old.recovery(),
-                old.archive(),
-                old.follow(),
-                conditions.list());
+        return old.withConditions(generation, conditions.list());
     }
 }

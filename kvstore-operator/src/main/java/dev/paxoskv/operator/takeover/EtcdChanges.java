@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,10 @@ import java.util.regex.Pattern;
 record EtcdChanges(KubernetesClient client, EtcdObjects etcd) {
     private static final String MARK_PATH = "/metadata/annotations/" + EtcdObjects.MARK.replace("/", "~1");
     private static final Pattern MARK_VALUE = Pattern.compile("replicas=([0-9]{1,4}),attempt=[0-9]+");
+    private static final PatchContext PATCH = new PatchContext.Builder()
+            .withPatchType(PatchType.JSON)
+            .withFieldManager(Names.MANAGER)
+            .build();
     private static final String REPLICAS = "/spec/replicas";
 
     /** With 0, the pod would vanish before its process has ended. With more, etcd keeps its connections for that long. */
@@ -81,9 +86,18 @@ record EtcdChanges(KubernetesClient client, EtcdObjects etcd) {
     private String retire(StatefulSet set) {
         var gates = new LinkedHashSet<>(set.getSpec().getTemplate().getSpec().getSchedulingGates());
         gates.add(new PodSchedulingGate(EtcdObjects.GATE));
-        patch(set, List.of(unchanged(set), put(REPLICAS, 0), put("/spec/template/spec/schedulingGates", gates)));
+        List<Map<String, Object>> changes = new ArrayList<>(
+                List.of(unchanged(set), put(REPLICAS, 0), put("/spec/template/spec/schedulingGates", gates)));
+        if (set.getSpec().getPersistentVolumeClaimRetentionPolicy() != null) {
+            changes.add(put("/spec/persistentVolumeClaimRetentionPolicy/whenScaled", "Retain"));
+        }
+        patch(set, changes);
         etcd.podsToStop().forEach(pod -> Deletion.send(client, pod, GRACE_SECONDS));
-        return "retired etcd: its StatefulSet has 0 replicas, and can start no pod";
+        return "retired etcd: its StatefulSet has 0 replicas, and can start no pod"
+                + (etcd.access().cluster().hasTakenOver()
+                        ? ". It had returned after the takeover, and this cluster lacks any write that it accepted."
+                                + " Remove it from your manifests, or let it run: " + etcd.releaseCommand()
+                        : "");
     }
 
     private String release(StatefulSet set) {
@@ -179,6 +193,6 @@ record EtcdChanges(KubernetesClient client, EtcdObjects etcd) {
     }
 
     private void patch(HasMetadata object, List<Map<String, Object>> operations) {
-        client.resource(object).patch(PatchContext.of(PatchType.JSON), Serialization.asJson(operations));
+        client.resource(object).patch(PATCH, Serialization.asJson(operations));
     }
 }

@@ -1,7 +1,9 @@
 package dev.paxoskv.operator.takeover;
 
 import dev.paxoskv.operator.Names;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.dependent.EtcdAccess;
 import dev.paxoskv.operator.takeover.TakeoverObservation.Etcd;
 import dev.paxoskv.operator.takeover.TakeoverObservation.Hold;
@@ -89,8 +91,31 @@ record EtcdObjects(EtcdAccess access, @Nullable StatefulSet set, List<Pod> pods,
         return "kubectl -n " + access.cluster().getMetadata().getNamespace();
     }
 
+    /** An object that was installed again lacks the annotation, and inherits the consent of the one that was taken over. */
     boolean consents(HasMetadata object) {
-        return cluster().equals(object.getMetadata().getAnnotations().get(SUCCESSOR));
+        String successor = object.getMetadata().getAnnotations().get(SUCCESSOR);
+        return successor == null ? wasGuarded() : cluster().equals(successor);
+    }
+
+    /** The record is in the status, which the author of a cluster cannot write. */
+    private boolean wasGuarded() {
+        PaxosKVClusterStatus status = access.cluster().getStatus();
+        return status != null && status.follow() != null && status.follow().guarded();
+    }
+
+    /** Whether the operator has ever seen etcd retired and its Services moved, all with their consent. */
+    boolean isGuarded() {
+        return wasGuarded()
+                || (set != null
+                        && consents(set)
+                        && view().hold() == Hold.RETIRED
+                        && access.spec().services().stream()
+                                .allMatch(
+                                        name -> isMoved(name) && consents(Objects.requireNonNull(services.get(name)))));
+    }
+
+    String releaseCommand() {
+        return kubectl() + " annotate --overwrite pkv/" + cluster() + " " + PaxosKVCluster.RELEASE_ETCD + "=true";
     }
 
     String askForConsent(HasMetadata object) {

@@ -2,6 +2,7 @@ package dev.paxoskv.operator.takeover;
 
 import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
+import dev.paxoskv.operator.job.FollowOptions;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ record Obstacles(EtcdObjects etcd, FollowProgress progress) {
     /** @param settled whether the members are as the spec says */
     List<String> all(boolean settled) {
         List<String> found = new ArrayList<>(hasReport() ? progress.obstacles() : List.of("no follower reports"));
+        found.replaceAll(FollowOptions::asFields);
         if (found.isEmpty() && progress.lagMillis() > LONGEST_LAG_MILLIS) {
             found.add("the copy is more than a second behind etcd");
         }

@@ -68,6 +68,14 @@ public record Takeover(
 
     /** Takes all steps that are due. */
     public TakeoverState run() {
+        if (wasComplete() && access.cluster().releasesEtcd()) {
+            List<String> warnings = Objects.requireNonNull(old().follow()).warnings();
+            return new TakeoverState(
+                    Reason.CutoverComplete,
+                    "the cluster has replaced etcd, and the operator leaves etcd's objects alone",
+                    new FollowStatus(true, false, null, null, null, warnings),
+                    false);
+        }
         try {
             for (int step = 0; step < MOST_STEPS; step++) {
                 Optional<TakeoverState> state = step();
@@ -88,12 +96,13 @@ public record Takeover(
     }
 
     private boolean wasComplete() {
-        FollowStatus status = old().follow();
-        return status != null && status.complete();
+        return access.cluster().hasTakenOver();
     }
 
     private TakeoverState unchanged(Reason reason, String text) {
-        return new TakeoverState(reason, text, wasComplete() ? old().follow() : null, false);
+        FollowStatus status = old().follow();
+        return new TakeoverState(
+                reason, text, status != null && (status.complete() || status.guarded()) ? status : null, false);
     }
 
     /** Empty after a change. */
@@ -184,7 +193,9 @@ public record Takeover(
 
     private Request request(String clusterId) {
         CutoverSpec spec = access.cluster().getSpec().cutover();
-        if (spec == null || !spec.clusterId().equals(clusterId)) {
+        if (spec == null
+                || !spec.clusterId().equals(clusterId)
+                || access.cluster().isMarkedForDeletion()) {
             return Request.NONE;
         }
         return Boolean.TRUE.equals(spec.dryRun()) ? Request.DRY_RUN : Request.CUTOVER;
@@ -192,6 +203,7 @@ public record Takeover(
 
     private List<String> obstacles(EtcdObjects etcd, FollowProgress progress, String clusterId) {
         List<String> all = new ArrayList<>(new Obstacles(etcd, progress).all(members.settled()));
+        all.addAll(EgressCheck.obstacles(client, etcd));
         if (access.cluster().getSpec().cutover() != null && request(clusterId) == Request.NONE) {
             all.add("spec.cutover.clusterId is not " + clusterId);
         }

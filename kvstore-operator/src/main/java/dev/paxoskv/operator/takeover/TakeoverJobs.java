@@ -68,7 +68,11 @@ record TakeoverJobs(EtcdObjects etcd, PodDefaults defaults, long attempt) {
                     .addFirst(new Toleration(
                             "NoExecute", "node.kubernetes.io/" + state, "Exists", LOST_NODE_SECONDS, null));
         }
-        return task == Task.FOLLOWER ? job : NetworkWait.before(job, name, true);
+        return switch (task) {
+            case FOLLOWER -> job;
+            case ABORT -> NetworkWait.byRepeating(job);
+            case REHEARSAL, CUTOVER, PROMOTE, COMPLETE -> NetworkWait.before(job, name, true);
+        };
     }
 
     Run view(Task task, Job job, Instant now) {

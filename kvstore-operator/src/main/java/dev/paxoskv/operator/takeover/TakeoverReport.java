@@ -2,6 +2,7 @@ package dev.paxoskv.operator.takeover;
 
 import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.operator.api.v1alpha1.FollowStatus;
+import dev.paxoskv.operator.job.FollowOptions;
 import dev.paxoskv.operator.takeover.Step.Wait;
 import dev.paxoskv.operator.takeover.TakeoverObservation.Hold;
 import dev.paxoskv.operator.takeover.TakeoverObservation.Request;
@@ -24,7 +25,7 @@ record TakeoverReport(
         String text = text(wait.reason());
         if (task != null) {
             text += "; see " + etcd.kubectl() + " logs job/" + task.job(etcd.cluster())
-                    + (jobText.isEmpty() ? "" : "; " + jobText);
+                    + (jobText.isEmpty() ? "" : "; " + FollowOptions.asFields(jobText));
         }
         boolean urgent = wait.reason() == Reason.StoppingEtcd || (seen.isRunning(Task.CUTOVER) && jobText.isEmpty());
         Reason reason = wait.reason() == Reason.Checking && !jobText.isEmpty() ? Reason.TakeoverBlocked : wait.reason();
@@ -35,6 +36,7 @@ record TakeoverReport(
         if (seen.stage().isLive()) {
             return new FollowStatus(
                     seen.stage() == Stage.COMPLETE,
+                    etcd.isGuarded(),
                     null,
                     null,
                     null,
@@ -44,6 +46,7 @@ record TakeoverReport(
         }
         Obstacles found = new Obstacles(etcd, progress);
         return new FollowStatus(
+                false,
                 false,
                 found.hasReport() ? progress.lagMillis() : null,
                 progress.comparedRevision() == 0 ? null : Long.toString(progress.comparedRevision()),

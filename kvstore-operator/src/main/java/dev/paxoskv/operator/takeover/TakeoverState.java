@@ -39,6 +39,11 @@ public record TakeoverState(
                     .contains(this);
         }
 
+        /** Whether the cluster accepts writes. */
+        public boolean isLive() {
+            return this == Completing || this == CutoverComplete;
+        }
+
         /** Whether the operator waits for no change. */
         public boolean isSettled() {
             return this == ReadyForCutover || this == DryRunPassed || this == CutoverComplete;

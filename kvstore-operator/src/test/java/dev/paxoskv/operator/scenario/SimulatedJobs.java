@@ -48,6 +48,9 @@ final class SimulatedJobs {
     /** Whether pods remain pending. */
     boolean stuck;
 
+    /** The names of the jobs that keep running. */
+    Set<String> endless = Set.of();
+
     /** Whether the job controller of Kubernetes creates the pods, and updates the status of jobs. */
     private final boolean controlled;
 
@@ -71,7 +74,7 @@ final class SimulatedJobs {
         Pod pod = pod(name);
         if (pod == null && !controlled) {
             start(job, name);
-        } else if (pod != null && !stuck) {
+        } else if (pod != null && !stuck && !endless.contains(name)) {
             end(job, pod);
         }
     }
@@ -191,7 +194,7 @@ final class SimulatedJobs {
         return switch (String.join(" ", command.subList(0, 2))) {
             case "snapshot save" -> save(job, command.get(2));
             case "snapshot delete" -> delete(job, command.get(2));
-            case "archive verify" -> "";
+            case "archive verify", "follow abort" -> "";
             default -> throw new AssertionError("no such command: " + command);
         };
     }

@@ -386,6 +386,9 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
 
     @Override
     public Optional<FollowProgress> follow(NodeAddress node) {
-        return Optional.empty();
+        return Optional.ofNullable(following);
     }
+
+    /** What the members report of their copy of an etcd. */
+    volatile @Nullable FollowProgress following;
 }

@@ -74,6 +74,7 @@ class ReasonsAreDocumentedTest {
     private static Set<String> reasons() throws IOException {
         Set<String> reasons = new TreeSet<>(words(WORD, "status/Conditions.java"));
         reasons.add(Unreadable.REASON);
+        reasons.add(HeldDeletion.REASON);
         reasons.addAll(words(WORD, "status/Stalls.java"));
         reasons.addAll(words(WORD, "status/ExcludedMembers.java"));
         reasons.addAll(words(WORD, "status/Sentences.java"));

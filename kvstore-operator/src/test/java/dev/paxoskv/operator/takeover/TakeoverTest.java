@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
+import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import dev.paxoskv.operator.dependent.EtcdAccess;
+import dev.paxoskv.operator.job.FollowOptions;
 import dev.paxoskv.operator.job.PodDefaults;
 import dev.paxoskv.operator.observe.SpecReading;
 import dev.paxoskv.operator.takeover.TakeoverState.Reason;
@@ -204,6 +206,72 @@ class TakeoverTest {
                 .contains("UsersFollowEtcd");
         assertThat(SpecReading.check(withStatus.apply("{follow: {complete: true}}")))
                 .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other: demo, false, true", "other: demo, true, false", "successor: another, false, false"})
+    void retiresAnEtcdThatIsInstalledAgainUnlessTheUserLetsGo(String annotation, boolean released, boolean retired) {
+        create(OBJECTS);
+        remember(run("complete"));
+        client.resource(set()).delete();
+        client.services().inNamespace(namespace).delete();
+        documents(OBJECTS.replace("successor: demo", annotation).replace("Retain", "Delete")).stream()
+                .skip(1)
+                .forEach(object -> client.resource(object).create());
+        cluster.getMetadata().getAnnotations().put(PaxosKVCluster.RELEASE_ETCD, "" + released);
+
+        assertThat(run("complete").status()).extracting("guarded").isEqualTo(!released);
+
+        assertThat(EtcdObjects.isGated(set().getSpec().getTemplate().getSpec())).isEqualTo(retired);
+        assertThat(set().getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenScaled())
+                .isEqualTo(retired ? "Retain" : "Delete");
+        assertThat(client.services().inNamespace(namespace).list().getItems())
+                .hasSize(2)
+                .allMatch(service -> service.getSpec().getSelector().containsKey(Names.CLUSTER) == retired);
+    }
+
+    @Test
+    void guardsNoNameThatItNeverTookOver() {
+        create(OBJECTS.replace("statefulSet: etcd", "statefulSet: future"));
+        assertThat(run("complete").status()).extracting("complete", "guarded").containsExactly(true, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            web  | {ports: [{port: 2379}]}                                                       | true
+            web  | {to: [{podSelector: {matchLabels: {app: etcd}}}]}                             | true
+            web  | {to: [{podSelector: {matchExpressions: [{key: app, operator: Exists}]}}]}     | true
+            web  | {ports: [{port: 2379}, {port: 5000, protocol: UDP}]}                          | true
+            web  | {ports: [{port: 2379}]}, {ports: [{port: grpc}]}                              | false
+            web  | {ports: [{port: 2000, endPort: 5000}]}                                        | false
+            web  | {ports: [{port: 2379}], to: [{namespaceSelector: {matchLabels: {far: way}}}]} | false
+            web  | {ports: [{port: 53}]}                                                         | false
+            web  | {}                                                                            | false
+            etcd | {ports: [{port: 2379}]}                                                       | false
+            """)
+    void waitsForAPolicyThatWouldCutOffClients(String app, String rules, boolean waits) {
+        create(OBJECTS + """
+                ---
+                apiVersion: networking.k8s.io/v1
+                kind: NetworkPolicy
+                metadata: {name: strict, namespace: NS}
+                spec: {podSelector: {matchLabels: {app: %s}}, policyTypes: [Egress], egress: [%s]}
+                """.formatted(app, rules));
+
+        assertThat(run("following").text()).contains(waits ? "NetworkPolicy strict" : "compares the stores");
+    }
+
+    @Test
+    void namesFieldsInPlaceOfOptions() {
+        assertThat(FollowOptions.asFields(
+                        "check --source-cacert; give --source-metrics, or add --assume-no-clients; --other"))
+                .isEqualTo("check spec.bootstrap.follow.ca; give spec.cutover.metricsPort; --other");
+    }
+
+    private void remember(TakeoverState state) {
+        cluster.setStatus(Serialization.unmarshal(
+                "{\"clusterId\":\"c1\",\"follow\":" + Serialization.asJson(state.status()) + "}",
+                PaxosKVClusterStatus.class));
     }
 
     private List<String> documents(String yaml) {

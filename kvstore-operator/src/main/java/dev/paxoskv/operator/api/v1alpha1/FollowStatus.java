@@ -12,12 +12,20 @@ public record FollowStatus(
         boolean complete,
 
         @JsonPropertyDescription(
+                "Whether the operator also retires an etcd that is installed again under the same names."
+                        + " The annotation paxoskv.dev/release-etcd ends that.")
+        boolean guarded,
+
+        @JsonPropertyDescription(
                 "How far the copy was behind etcd at the follower's last report. It is missing while no"
                         + " follower reports.")
         @Nullable Long lagMillis,
 
-        @JsonPropertyDescription("The revision at which the stores were last found equal.") @Nullable String comparedRevision,
+        @JsonPropertyDescription("The revision at which the stores were last found equal.") @Nullable
+        String comparedRevision,
 
-        @JsonPropertyDescription("What prevents a cut-over.") @Nullable List<String> obstacles,
+        @JsonPropertyDescription("What prevents a cut-over.") @Nullable
+        List<String> obstacles,
 
-        @JsonPropertyDescription("What you should know before you request a cut-over.") @Nullable List<String> warnings) {}
+        @JsonPropertyDescription("What you should know before you request a cut-over.") @Nullable
+        List<String> warnings) {}

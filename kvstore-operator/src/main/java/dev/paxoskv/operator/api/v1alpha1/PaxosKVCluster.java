@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,11 @@ import org.jspecify.annotations.Nullable;
         name = "Age",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(
+        name = "Takeover",
+        jsonPath = ".status.conditions[?(@.type==\"TakenOver\")].reason",
+        type = AdditionalPrinterColumn.Type.STRING,
+        priority = 1)
 @SchemaSwap(originalType = PaxosKVCluster.class, fieldName = "spec", targetType = PaxosKVClusterSpec.class)
 @SchemaSwap(originalType = PaxosKVCluster.class, fieldName = "status", targetType = PaxosKVClusterStatus.class)
 public final class PaxosKVCluster extends TolerantResource<PaxosKVClusterSpec, PaxosKVClusterStatus>
@@ -51,6 +57,9 @@ public final class PaxosKVCluster extends TolerantResource<PaxosKVClusterSpec, P
     /** Requests the replacement of a member. The value is its id (16 hex digits). */
     public static final String REPLACE = "paxoskv.dev/replace";
 
+    /** With {@code "true"}, the operator leaves etcd's objects alone after a takeover, and holds no deletion for them. */
+    public static final String RELEASE_ETCD = "paxoskv.dev/release-etcd";
+
     private static final long serialVersionUID = 1;
 
     @Override
@@ -61,5 +70,43 @@ public final class PaxosKVCluster extends TolerantResource<PaxosKVClusterSpec, P
     @Override
     protected @Nullable PaxosKVClusterStatus initStatus() {
         return null;
+    }
+
+    /** Whether the spec is still the one for which an operator wrote the status. */
+    public boolean hasObservedSpec() {
+        return getStatus() != null
+                && Objects.equals(
+                        getStatus().observedGeneration(), getMetadata().getGeneration());
+    }
+
+    /** See {@link #RELEASE_ETCD}. */
+    public boolean releasesEtcd() {
+        return "true".equals(getMetadata().getAnnotations().get(RELEASE_ETCD));
+    }
+
+    /** Whether the status has recorded the end of a takeover. */
+    public boolean hasTakenOver() {
+        FollowStatus follow = getStatus() == null ? null : getStatus().follow();
+        return follow != null && follow.complete();
+    }
+
+    /** Whether a cut-over of this cluster is requested, and not complete. */
+    public boolean awaitsCutover() {
+        CutoverSpec request = getSpec() == null ? null : getSpec().cutover();
+        return request != null
+                && !Boolean.TRUE.equals(request.dryRun())
+                && getStatus() != null
+                && request.clusterId().equals(getStatus().clusterId())
+                && !hasTakenOver();
+    }
+
+    /**
+     * Whether the resource has a finalizer, or needs none because it awaits no cut-over. The framework adds a missing one before
+     * it reconciles. Its patch is a new resource, which has no UID.
+     */
+    @Override
+    public boolean hasFinalizer(String finalizer) {
+        return super.hasFinalizer(finalizer)
+                || (getMetadata().getUid() != null && !awaitsCutover() && !isMarkedForDeletion());
     }
 }

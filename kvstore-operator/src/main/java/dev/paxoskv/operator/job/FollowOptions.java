@@ -1,0 +1,33 @@
+package dev.paxoskv.operator.job;
+
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Rewrites the messages of {@code paxoskv follow} for users who set fields of a resource, and no options. */
+public final class FollowOptions {
+    private static final Pattern OPTION = Pattern.compile("--[a-z]+(-[a-z]+)*");
+
+    /** Advice for which the resource has no field. */
+    private static final Pattern WAIVERS = Pattern.compile(
+            ", or add --assume-no-clients|\\. Add it to --source, or add --assume-stopped if it has stopped");
+
+    private static final Map<String, String> FIELDS = Map.of(
+            "--source", "spec.bootstrap.follow.statefulSet",
+            "--source-user", "spec.bootstrap.follow.password",
+            "--source-cacert", "spec.bootstrap.follow.ca",
+            "--source-cert", "spec.bootstrap.follow.cert",
+            "--source-key", "spec.bootstrap.follow.key",
+            "--source-metrics", "spec.cutover.metricsPort",
+            "--max-pause", "spec.cutover.maxPause",
+            "--assume-fenced", "spec.cutover.assumeFenced",
+            "--client-address", "etcd's first Service",
+            "--switch-timeout", "its time limit");
+
+    private FollowOptions() {}
+
+    /** Options of other commands stay. */
+    public static String asFields(String message) {
+        return OPTION.matcher(WAIVERS.matcher(message).replaceAll(""))
+                .replaceAll(option -> FIELDS.getOrDefault(option.group(), option.group()));
+    }
+}
