@@ -19,6 +19,14 @@ install_linters() {
   npm install --prefix target/linters --ignore-scripts --no-audit --no-fund --loglevel error >/dev/null
 }
 
+# The tests run the Python client under gevent, eventlet and gunicorn.
+install_python_runtimes() {
+  export TEST_PYTHON=$PWD/target/linters/bin/python
+  [ -x target/linters/bin/pip ] || python3 -m venv target/linters
+  target/linters/bin/pip install --quiet --disable-pip-version-check --no-compile \
+    --requirement kvstore-node/src/test/resources/clients/requirements.txt
+}
+
 # ESLint needs Node.js 20.19, which is newer than that of Debian 12.
 install_node() {
   PATH=$PWD/target/node/bin:$PATH

@@ -21,26 +21,32 @@
 Endpoints
     Any member serves any request. If a member hangs, is down or cannot serve, the client sends the request to the
     next endpoint. It never resends a write whose response was lost, because that write may have been applied: it
-    raises `OutcomeUnknown`. The exception is `revert`, whose requests are safe to repeat.
+    raises `OutcomeUnknown`. The exceptions are `revert`, whose requests are safe to repeat, and the writes of a
+    `Client(..., exactly_once=True)`, which the cluster applies once however often they arrive.
 
 Text, bytes and durations
     Keys and values can be `str`, which is stored as UTF-8, or `bytes`. A duration is a number of seconds, a
     `timedelta`, or a text such as "1m30s".
 
-Threads
-    A client can be used by many threads, and after a fork. It reuses its connections.
+Threads, forks and asyncio
+    Many threads can use a client, which reuses its connections. In a forked child, copies and watches continue on
+    connections of their own, and leases and locks stay with the parent. `async for` and `async with` work too.
 """
 
 from __future__ import annotations
 
+import _thread
 import base64
 import difflib
+import functools
 import http.client
+import inspect
 import io
 import itertools
 import json
 import logging
 import math
+import mmap
 import os
 import queue
 import random
@@ -54,13 +60,20 @@ import urllib.parse
 import weakref
 from collections import deque
 from collections.abc import Generator, ItemsView, Iterable, Iterator, Mapping, MutableMapping, ValuesView
-from concurrent import futures
-from contextlib import ExitStack, closing, contextmanager, nullcontext, suppress
+from contextlib import (
+    AbstractAsyncContextManager,
+    AbstractContextManager,
+    ExitStack,
+    closing,
+    contextmanager,
+    nullcontext,
+    suppress,
+)
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from decimal import Decimal
-from typing import Any, Callable, Generic, TypeVar, Union, cast
-from weakref import WeakKeyDictionary
+from typing import Any, Callable, Generic, Protocol, TypeVar, Union, cast
+from weakref import WeakKeyDictionary, WeakSet
 
 __version__ = "0.3.0"
 
@@ -94,6 +107,7 @@ __all__ = [
     "TxnResult",
     "Unavailable",
     "Watch",
+    "opening",
 ]
 
 
@@ -138,6 +152,34 @@ class OutcomeUnknown(KVError):
 
 class _Unanswered(Unavailable, OutcomeUnknown):
     """A request that is safe to repeat may have been executed. Programs catch this under either name."""
+
+
+# The errors for some HTTP statuses. Another member may be able to serve a request that was `Unavailable`.
+_ERRORS: dict[int, type[KVError]] = {
+    410: Compacted,
+    412: ConditionFailed,
+    429: Unavailable,
+    502: Unavailable,
+    503: Unavailable,
+    504: Unavailable,
+}
+
+# For these problems, a node gives advice about HTTP headers and parameters, which callers of this client cannot follow.
+_ADVICE = {
+    "login_required": "the cluster requires a login; give Client a user and password, a token, or an ssl_context"
+    " with a client certificate",
+    "timed_out": "the read timed out; retry it, or read with stale=True",
+    "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
+}
+
+
+def _detail_of(problem: dict[str, Any]) -> str:
+    detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
+    if problem.get("code") == "compacted":
+        finding, stop, reach = detail.partition(". ")
+        advice = "; read a newer revision, or call snapshot() and watch from the next one"
+        return finding.partition(";")[0] + advice + stop + reach
+    return _ADVICE.get(str(problem.get("code")), detail)
 
 
 # ===== _model.py
@@ -433,7 +475,8 @@ _PART_BYTES = 16 << 10
 
 class _Deadline:
     def __init__(self, seconds: float | None) -> None:
-        """None means no limit."""
+        """None means no limit. In a forked child, the time is over."""
+        self._process = os.getpid()
         self._seconds = math.inf if seconds is None else seconds
         self.restart()
 
@@ -441,6 +484,8 @@ class _Deadline:
         self._end = time.monotonic() + self._seconds
 
     def left(self) -> float:
+        if self._process != os.getpid():
+            return 0.0
         return min(max(0.0, self._end - time.monotonic()), _LONGEST_WAIT)
 
     def socket_timeout(self) -> float:
@@ -458,8 +503,8 @@ class _Input(io.RawIOBase):
         self._missing = _PART_BYTES
         self.deadline = deadline
         self.received = -math.inf
-        self.idle = False
-        """Whether the last wait has ended without bytes."""
+        self.waited = 0.0
+        """The seconds for which the reader has waited in vain since the last bytes."""
         self.meanwhile: Callable[[], float] = lambda: math.inf
         """Runs before each wait for bytes, and returns the seconds after which it must run again."""
 
@@ -468,20 +513,21 @@ class _Input(io.RawIOBase):
 
     def readinto(self, buffer: Any) -> int:
         while True:
-            self._link.settimeout(min(max(self.meanwhile(), 0.001), self.deadline.socket_timeout()))
+            wait = min(max(self.meanwhile(), 0.001), self.deadline.socket_timeout())
+            self._link.settimeout(wait)
             try:
                 count = self._link.recv_into(buffer)
             except socket.timeout as error:
                 if error.errno is not None:  # TCP has given up
                     raise
-                self.idle = True
+                self.waited += wait
             else:
                 self._count(count)
                 return count
 
     def _count(self, received: int) -> None:
         self.received = time.monotonic()
-        self.idle = False
+        self.waited = 0.0
         self._missing -= received
         if self._missing <= 0:
             self._missing = _PART_BYTES
@@ -495,13 +541,66 @@ class _Input(io.RawIOBase):
 
     def interrupt(self) -> None:
         """Wakes the thread that reads. The method of a TLS socket would take its session away from that thread."""
-        with suppress(OSError):  # it is closed already
-            socket.socket.shutdown(self._link, socket.SHUT_RDWR)
+        link = self._link
+        with suppress(OSError), socket.fromfd(link.fileno(), link.family, socket.SOCK_STREAM) as duplicate:
+            if link.fileno() >= 0:  # after a close, the descriptor may have been that of another socket
+                duplicate.shutdown(socket.SHUT_RDWR)
 
     def close(self) -> None:
         self.meanwhile = lambda: math.inf  # a cycle of references would keep a dropped client connected
         self._file.close()
         super().close()
+
+
+# ===== _forks.py
+
+class _Heir(Protocol):
+    def _after_fork(self) -> None:
+        """Replaces its locks and signals. It must not wait, because other greenlets would then run before an exec."""
+
+
+class _Forks:
+    def __init__(self) -> None:
+        self._process = os.getpid()
+        self._guards: dict[int, threading.Lock] = {}
+        self._sockets: WeakSet[socket.socket] = WeakSet()
+        self._heirs: WeakSet[_Heir] = WeakSet()
+
+    def add_socket(self, link: socket.socket) -> None:
+        self._sockets.add(link)
+
+    def add_heir(self, heir: _Heir) -> None:
+        self.notice()
+        self._heirs.add(heir)
+
+    def notice(self) -> None:
+        """Applies the rule once in each child. Each use calls it too, as a server in C may fork without the hook."""
+        process = os.getpid()
+        if self._process == process:
+            return
+        with self._guards.setdefault(process, threading.Lock()):
+            if self._process != process:
+                self._drop_sockets()
+                for heir in list(self._heirs):
+                    heir._after_fork()
+                self._process = process
+
+    def _drop_sockets(self) -> None:
+        """A shutdown would also hit the parent, and the number of a closed descriptor would go to another file."""
+        if descriptors := [link.fileno() for link in self._sockets if link.fileno() >= 0]:
+            dead, other_end = os.pipe()
+            for descriptor in descriptors:
+                with suppress(OSError):
+                    os.dup2(dead, descriptor, inheritable=False)
+            os.close(other_end)
+            os.close(dead)
+        self._sockets = WeakSet()
+
+
+_FORKS = _Forks()
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_FORKS.notice)
 
 
 # ===== _txn.py
@@ -646,6 +745,191 @@ def _txn_result_of_json(reply: dict[str, Any]) -> TxnResult:
     return TxnResult(reply["succeeded"], int(reply["revision"]), results)
 
 
+# ===== _events.py
+
+@dataclass
+class _Event:
+    kind: str = "message"
+    id: str = ""
+    data: str = ""
+
+
+class _Stream:
+    def __init__(self, link: http.client.HTTPConnection, response: http.client.HTTPResponse, source: _Input) -> None:
+        """Waits for the first event. A node sends it at once, with the revision before the first change."""
+        self.source = source
+        self._link = link
+        self._response = response
+        self._events = map(_unless_problem, _parse_events(response))
+        first = next(self._events, None)
+        if first is None:
+            raise Unavailable("the watch ended before its first event")
+        self.first = first
+
+    def __iter__(self) -> Iterator[_Event]:
+        yield self.first
+        try:
+            yield from self._events
+        except (OSError, http.client.HTTPException) as error:
+            raise Unavailable(f"the connection failed: {error!r}") from error
+
+    def close(self) -> None:
+        self._response.close()
+        self._link.close()
+
+
+def _unless_problem(event: _Event) -> _Event:
+    if event.kind != "problem":
+        return event
+    problem = json.loads(event.data)
+    status = int(problem["status"])
+    raise _ERRORS.get(status, KVError)(f"{_detail_of(problem)} (HTTP {status})", status, problem.get("code"))
+
+
+def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
+    event = _Event()
+    for raw in lines:
+        if not raw.endswith(b"\n"):  # the connection broke, possibly inside a character
+            return
+        line = raw.decode("utf-8").rstrip("\r\n")
+        name, _, value = line.partition(":")
+        value = value.removeprefix(" ")
+        if name == "event":
+            event.kind = value
+        elif name == "id":
+            event.id = value
+        elif name == "data":
+            event.data += value
+        elif not line:
+            if event.data or event.id:
+                yield event
+            event = _Event()
+
+
+# ===== _threads.py
+
+_LOG = logging.getLogger("paxoskv")
+
+_Outcome = TypeVar("_Outcome")
+
+
+def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
+    def run() -> None:
+        try:
+            work()
+        finally:
+            threading.current_thread()  # registers a greenlet that has outlived a fork, whose end would print an error
+
+    thread = threading.Thread(target=run, name="paxoskv-" + name, daemon=True)
+    thread.start()
+    return thread
+
+
+def _aside(name: str, work: Callable[[], object]) -> _Signal:
+    """Starts work that has a deadline, and returns its end. If Python starts no thread, as at exit, it runs here."""
+    done = _Signal()
+
+    def run() -> None:
+        try:
+            work()
+        finally:
+            done.set()
+
+    try:
+        _spawn(name, run)
+    except RuntimeError:
+        run()
+    return done
+
+
+class _Actions:
+    """Functions to call at an event. A forked or unpickled copy does not have those of its origin."""
+
+    def __init__(self) -> None:
+        self._processes: dict[Callable[[], object], int] = {}
+
+    def __reduce__(self) -> tuple[type[_Actions], tuple[()]]:
+        return _Actions, ()
+
+    def add(self, action: Callable[[], object]) -> None:
+        self._processes[action] = os.getpid()
+
+    def discard(self, action: Callable[[], object]) -> None:
+        self._processes.pop(action, None)
+
+    def __iter__(self) -> Iterator[Callable[[], object]]:
+        return (action for action, process in self._processes.copy().items() if process == os.getpid())
+
+
+class _Signal:
+    """An event that can also interrupt other waits. It has no lock, so a handler of a Unix signal may set it.
+
+    In a forked child it counts as set, which ends the work of the parent there.
+    """
+
+    def __init__(self) -> None:
+        self._set = False
+        self._process = os.getpid()
+        self._actions = _Actions()
+
+    def is_set(self) -> bool:
+        return self._set or self._process != os.getpid()
+
+    def for_child(self) -> _Signal:
+        """Returns a signal in the state that this one had before the fork."""
+        signal = _Signal()
+        signal._set = self._set
+        return signal
+
+    def set(self) -> None:
+        self._set = True
+        for action in self._actions:
+            action()
+
+    @contextmanager
+    def calls(self, action: Callable[[], object]) -> Iterator[None]:
+        """Calls an action at least once if the signal is set before the block ends."""
+        self._actions.add(action)
+        try:
+            if self._set:
+                action()
+            yield
+        finally:
+            self._actions.discard(action)
+
+    def wait(self, seconds: float = math.inf) -> bool:
+        deadline = _Deadline(seconds)
+        woken: queue.SimpleQueue[None] = queue.SimpleQueue()
+        with self.calls(lambda: woken.put(None)):
+            while not self.is_set() and deadline.left():
+                with suppress(queue.Empty):
+                    woken.get(timeout=deadline.left())
+        return self.is_set()
+
+
+class _Task(Generic[_Outcome]):
+    """Work in a thread. Unlike a future, it keeps nothing of a wait that has ended."""
+
+    def __init__(self, name: str, work: Callable[[], _Outcome], endless: bool = False) -> None:
+        """Work that may be `endless` never runs in the calling thread: see `_aside`."""
+        self.done = _Signal()
+        self._error: BaseException | None = None
+        (_spawn if endless else _aside)(name, lambda: self._run(work))
+
+    def _run(self, work: Callable[[], _Outcome]) -> None:
+        try:
+            self._result = work()
+        except BaseException as error:
+            self._error = error
+        self.done.set()
+
+    def result(self) -> _Outcome:
+        self.done.wait()
+        if self._error is not None:
+            raise self._error
+        return self._result
+
+
 # ===== _endpoint.py
 
 DEFAULT_ENDPOINT = "http://localhost:4000"
@@ -736,6 +1020,7 @@ class _Endpoint:
         except BaseException:
             connection.close()
             raise
+        _FORKS.add_socket(connection.sock)
         return connection
 
     def explain(self, error: Exception) -> str:
@@ -764,87 +1049,110 @@ def _endpoints_of(endpoints: str | Iterable[str], tls: bool) -> list[_Endpoint]:
     return [_Endpoint(text, tls) for text in texts]
 
 
-# ===== _threads.py
+# ===== _blocks.py
 
-_LOG = logging.getLogger("paxoskv")
+_Resource = TypeVar("_Resource")
+_Function = TypeVar("_Function", bound=Callable[..., Any])
 
-
-def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
-    thread = threading.Thread(target=work, name="paxoskv-" + name, daemon=True)
-    thread.start()
-    return thread
+# How long a canceled entry waits for its cleanup, in seconds. The program may exit next, which would end that thread.
+_CLEANUP_SECONDS = 1.0
 
 
-def _aside(name: str, work: Callable[[], object]) -> _Signal:
-    """Starts work that has a deadline, and returns its end. If Python starts no thread, as at exit, it runs here."""
-    done = _Signal()
+async def _until(signal: _Signal, seconds: float | None = None) -> None:
+    import asyncio  # other programs need not pay for this import
 
-    def run() -> None:
+    loop = asyncio.get_running_loop()
+    woken = asyncio.Event()
+
+    def wake() -> None:
+        with suppress(RuntimeError):  # the loop is closed
+            loop.call_soon_threadsafe(woken.set)
+
+    if seconds is not None:
+        loop.call_later(seconds, woken.set)
+    with signal.calls(wake):
+        await woken.wait()
+
+
+class _AsyncExit:
+    """Gives a context manager `async with`. Its exit runs to the end even if the task is canceled."""
+
+    __exit__: Callable[..., None]
+
+    async def __aenter__(self: _Resource) -> _Resource:
+        return self
+
+    async def __aexit__(self, *error: object) -> None:
+        await _leave(self.__exit__)
+
+
+async def _leave(leave: Callable[[], None]) -> None:
+    leaving = _Task("exit", leave)
+    await _until(leaving.done)
+    leaving.result()
+
+
+class _Block(Generic[_Resource]):
+    """A generator as a context manager for `with` and `async with`, or as a decorator."""
+
+    def __init__(self, steps: Callable[[_Signal], Iterator[_Resource]]) -> None:
+        """The signal tells the generator that its entry was canceled."""
+        self._steps = steps
+        self._canceled = _Signal()
+        self._manager = contextmanager(steps)(self._canceled)
+
+    def __enter__(self) -> _Resource:
+        return self._manager.__enter__()
+
+    def __exit__(self, *error: object) -> None:
+        self._manager.__exit__(None, None, None)
+
+    async def __aenter__(self) -> _Resource:
+        entering = _Task("enter", self.__enter__)
+
+        def undo() -> None:
+            self._canceled.set()
+            with suppress(Exception):  # an entry that has failed holds nothing
+                entering.result()
+                self.__exit__()
+
         try:
-            work()
-        finally:
-            done.set()
+            await _until(entering.done)
+        except BaseException as error:
+            undone = _aside("exit", undo)
+            if not isinstance(error, GeneratorExit):
+                await _until(undone, _CLEANUP_SECONDS)
+            raise
+        return entering.result()
 
-    try:
-        _spawn(name, run)
-    except RuntimeError:
-        run()
-    return done
+    async def __aexit__(self, *error: object) -> None:
+        await _leave(self.__exit__)
 
+    def __call__(self, function: _Function) -> _Function:
+        def call(*arguments: Any, **options: Any) -> Any:
+            with _Block(self._steps):
+                return function(*arguments, **options)
 
-class _Actions:
-    """Functions to call at an event. A forked or unpickled copy does not have those of its origin."""
+        async def call_async(*arguments: Any, **options: Any) -> Any:
+            async with _Block(self._steps):
+                return await function(*arguments, **options)
 
-    def __init__(self) -> None:
-        self._processes: dict[Callable[[], object], int] = {}
-
-    def __reduce__(self) -> tuple[type[_Actions], tuple[()]]:
-        return _Actions, ()
-
-    def add(self, action: Callable[[], object]) -> None:
-        self._processes[action] = os.getpid()
-
-    def discard(self, action: Callable[[], object]) -> None:
-        self._processes.pop(action, None)
-
-    def __iter__(self) -> Iterator[Callable[[], object]]:
-        return (action for action, process in self._processes.copy().items() if process == os.getpid())
+        return cast(_Function, functools.wraps(function)(call_async if inspect.iscoroutinefunction(function) else call))
 
 
-class _Signal:
-    """An event that can also interrupt other waits. It has no lock, so a handler of a Unix signal may set it."""
+def opening(
+    method: Callable[..., AbstractContextManager[_Resource]], /, *arguments: Any, **options: Any
+) -> AbstractAsyncContextManager[_Resource]:
+    """Calls `watch`, `observe`, `copy` or `lease` of a client for `async with`, without blocking the event loop.
 
-    def __init__(self) -> None:
-        self._set = False
-        self._actions = _Actions()
+    If the task is canceled meanwhile, the result is closed as soon as it arrives.
+    """
 
-    def is_set(self) -> bool:
-        return self._set
+    def steps(canceled: _Signal) -> Iterator[_Resource]:
+        with method(*arguments, **options) as resource:
+            yield resource
 
-    def set(self) -> None:
-        self._set = True
-        for action in self._actions:
-            action()
-
-    @contextmanager
-    def calls(self, action: Callable[[], object]) -> Iterator[None]:
-        """Calls an action at least once if the signal is set before the block ends."""
-        self._actions.add(action)
-        try:
-            if self._set:
-                action()
-            yield
-        finally:
-            self._actions.discard(action)
-
-    def wait(self, seconds: float = math.inf) -> bool:
-        deadline = _Deadline(seconds)
-        woken: queue.SimpleQueue[None] = queue.SimpleQueue()
-        with self.calls(lambda: woken.put(None)):
-            while not self._set and deadline.left():
-                with suppress(queue.Empty):
-                    woken.get(timeout=deadline.left())
-        return self._set
+    return _Block(steps)
 
 
 # ===== _environment.py
@@ -995,14 +1303,13 @@ def _now() -> float:
 @dataclass
 class _Connection:
     link: _Link
-    process: int
     opened: float
     last_used: float
 
     def is_usable(self, idle_limit: float) -> bool:
         now = _now()
         recent = now - self.last_used < idle_limit and now - self.opened < _CONNECTION_SECONDS
-        return recent and self.process == os.getpid() and not self._has_input()
+        return recent and not self._has_input()
 
     def _has_input(self) -> bool:
         """An idle connection has input if the other side has closed it."""
@@ -1023,6 +1330,10 @@ class _Pool:
         self._size = size
         self._idle: deque[_Connection] = deque()
         weakref.finalize(self, _close_idle, self._idle, 0)
+        _FORKS.add_heir(self)
+
+    def _after_fork(self) -> None:
+        self.clear()
 
     def __reduce__(self) -> tuple[type[_Pool], tuple[int]]:
         """A pickled or copied client starts without connections."""
@@ -1130,25 +1441,6 @@ class _Routes:
 
 # ===== _answer.py
 
-# The errors for some HTTP statuses. Another member may be able to serve a request that was `Unavailable`.
-_ERRORS: dict[int, type[KVError]] = {
-    410: Compacted,
-    412: ConditionFailed,
-    429: Unavailable,
-    502: Unavailable,
-    503: Unavailable,
-    504: Unavailable,
-}
-
-# For these problems, a node gives advice about HTTP headers and parameters, which callers of this client cannot follow.
-_ADVICE = {
-    "login_required": "the cluster requires a login; give Client a user and password, a token, or an ssl_context"
-    " with a client certificate",
-    "timed_out": "the read timed out; retry it, or read with stale=True",
-    "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
-}
-
-
 @dataclass(frozen=True)
 class _Answer:
     target: _Target
@@ -1166,6 +1458,11 @@ class _Answer:
     @property
     def cluster(self) -> str:
         return self.headers.get("X-KV-Cluster-Id", "")
+
+    @property
+    def is_stored_result(self) -> bool:
+        """Whether it is the final result of an exactly-once write, which may be an error."""
+        return "X-KV-Result" in self.headers
 
     @property
     def problem(self) -> dict[str, Any]:
@@ -1231,15 +1528,6 @@ class _Answer:
         return KVError(f"the response of {self.endpoint.url} {fault}; {_WRONG_PORT}", self.status)
 
 
-def _detail_of(problem: dict[str, Any]) -> str:
-    detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
-    if problem.get("code") == "compacted":
-        finding, stop, reach = detail.partition(". ")
-        advice = "; read a newer revision, or call snapshot() and watch from the next one"
-        return finding.partition(";")[0] + advice + stop + reach
-    return _ADVICE.get(str(problem.get("code")), detail)
-
-
 def _condition_failed(answer: _Answer, key: bytes, if_revision: int | None) -> ConditionFailed:
     """Explains a failed condition with the arguments of `put` and `delete`."""
     name = key.decode("utf-8", "backslashreplace")
@@ -1251,67 +1539,6 @@ def _condition_failed(answer: _Answer, key: bytes, if_revision: int | None) -> C
     else:
         reason = f"does not exist with revision {if_revision}; to create a key, use put() with if_absent=True"
     return ConditionFailed(f"the key {name!r} {reason} ({answer.code})", answer.status, answer.code)
-
-
-# ===== _events.py
-
-@dataclass
-class _Event:
-    kind: str = "message"
-    id: str = ""
-    data: str = ""
-
-
-class _Stream:
-    def __init__(self, link: http.client.HTTPConnection, response: http.client.HTTPResponse, source: _Input) -> None:
-        """Waits for the first event. A node sends it at once, with the revision before the first change."""
-        self.source = source
-        self._link = link
-        self._response = response
-        self._events = map(_unless_problem, _parse_events(response))
-        first = next(self._events, None)
-        if first is None:
-            raise Unavailable("the watch ended before its first event")
-        self._first = first
-
-    def __iter__(self) -> Iterator[_Event]:
-        yield self._first
-        try:
-            yield from self._events
-        except (OSError, http.client.HTTPException) as error:
-            raise Unavailable(f"the connection failed: {error!r}") from error
-
-    def close(self) -> None:
-        self._response.close()
-        self._link.close()
-
-
-def _unless_problem(event: _Event) -> _Event:
-    if event.kind != "problem":
-        return event
-    problem = json.loads(event.data)
-    status = int(problem["status"])
-    raise _ERRORS.get(status, KVError)(f"{_detail_of(problem)} (HTTP {status})", status, problem.get("code"))
-
-
-def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
-    event = _Event()
-    for raw in lines:
-        if not raw.endswith(b"\n"):  # the connection broke, possibly inside a character
-            return
-        line = raw.decode("utf-8").rstrip("\r\n")
-        name, _, value = line.partition(":")
-        value = value.removeprefix(" ")
-        if name == "event":
-            event.kind = value
-        elif name == "id":
-            event.id = value
-        elif name == "data":
-            event.data += value
-        elif not line:
-            if event.data or event.id:
-                yield event
-            event = _Event()
 
 
 # ===== _request.py
@@ -1404,7 +1631,7 @@ class _Attempt:
             link = endpoint.connect(self.address, _Deadline(min(self._deadline.left(), _CONNECT_SECONDS)), context)
         except OSError as error:
             raise Unavailable(f"cannot connect: {endpoint.explain(error)}") from error
-        self._keep(_Connection(link, os.getpid(), _now(), _now()))
+        self._keep(_Connection(link, _now(), _now()))
 
     def _keep(self, connection: _Connection) -> None:
         with self._guard:
@@ -1451,6 +1678,8 @@ class _Attempt:
                 raise OutcomeUnknown(f"{url}: {reason}{_MAYBE_APPLIED}") from error
             self.found_closed = self._reused and not isinstance(error, socket.timeout)
             raise Unavailable(reason) from error
+        if answer.status < 300 or answer.is_stored_result:
+            return answer
         # A proxy also answers 502, 503 or 504 if the member failed after it had received the request.
         outcome = answer.problem.get("outcome", "unknown" if answer.status >= 500 else "none")
         if request.is_write and outcome != "none":
@@ -1752,6 +1981,7 @@ class _Transport:
 
     def send(self, request: _Request) -> _Answer:
         """Returns the response of the first member that can serve the request. The response may be an error."""
+        _FORKS.notice()
         deadline = _Deadline(self.timeout if request.timeout is None else request.timeout)
         answer = self._call(request, deadline)
         # The token of a function can expire while a request waits.
@@ -1815,6 +2045,9 @@ WATCH_TIMEOUT = 45.0
 # How often a member must show that it is still part of a quorum, in seconds.
 _CHECK_INTERVAL = 3.0
 
+# A stream is drained when its reader has waited this long for more, in seconds.
+_DRAINED_SECONDS = 0.5
+
 # A watch is stale unless it is known to have all changes that are older than this, in seconds.
 _STALE_SECONDS = 10.0
 
@@ -1855,6 +2088,7 @@ class _Follower:
         """`seen` is a revision that the `cluster` is known to have."""
         self._transport = transport
         self._state = state
+        self._query, self._first_key = query, first_key
         self._watch = _Request("GET", "/api/v1/watch" + query, streams=True, stop=state.stop)
         key = first_key or b"\0"
         count = "/api/v1/kv" + _query(start=key, end=key + b"\0", count_only=True)
@@ -1865,15 +2099,27 @@ class _Follower:
         self._check = _Deadline(None)
         self._goal: tuple[int, float] | None = None
         """A revision that the stream may not have reached yet, and a time at which the cluster had no newer one."""
+        self._drained = 0
+        """The newest revision that was known when the stream was last found empty."""
+        self._lag: KVError | None = None
+        self._failed_check: KVError | None = None
+
+    def successor(self, state: _Following, received: int) -> _Follower:
+        """Returns a follower at the same position, whose reader has `received` the changes up to this revision."""
+        other = _Follower(self._transport, state, self._query, self._first_key, self._seen, self._cluster)
+        other._last = self._last and str(max(int(self._last), received))
+        return other
 
     def revisions(self) -> Generator[list[Change], None, None]:
         """Yields an empty list when the watch has started, and then the changes of each revision."""
-        answer: _Answer | None = self._open(self._watch)
+        answer = self._reopen(0) if self._last else self._open(self._watch)
         starting = True
         while answer is not None and answer.stream is not None:
             with closing(answer.stream):
                 if starting:
                     starting = False
+                    if answer.stream.first.kind == "progress":
+                        self._last = answer.stream.first.id
                     yield []
                 try:
                     yield from self._read(answer)
@@ -1883,12 +2129,13 @@ class _Follower:
                     self._state.fail(error)
             if not self._state.stop.is_set():
                 self._transport.routes.avoid(answer.target)
-            answer = self._reopen()
+            answer = self._reopen(RETRY_PAUSE)
 
-    def _reopen(self) -> _Answer | None:
+    def _reopen(self, pause: float) -> _Answer | None:
         request = replace(self._watch, headers={"Last-Event-ID": self._last}, timeout=_STALE_SECONDS)
         token = _Deadline(_TOKEN_SECONDS)
-        while not self._state.stop.wait(RETRY_PAUSE):
+        while not self._state.stop.wait(pause):
+            pause = RETRY_PAUSE
             try:
                 return self._open(request)
             except Exception as error:
@@ -1934,11 +2181,10 @@ class _Follower:
         source.deadline = _Deadline(None)
         source.meanwhile = lambda: self._meanwhile(answer.target, source)
         self._check = _Deadline(_CHECK_INTERVAL / 3)
-        self._goal = None
-        expected = 0
+        self._goal = self._lag = self._failed_check = None
+        self._drained = expected = 0
         with self._state.stop.calls(source.interrupt):
             for event in answer.stream:
-                self._last = event.id or self._last
                 if event.kind == "message":
                     revision = json.loads(event.data)
                     self._seen = max(self._seen, int(revision["revision"]))
@@ -1947,10 +2193,11 @@ class _Follower:
                     source.received = time.monotonic()  # the time that the caller took is no silence of the member
                 elif event.kind == "progress" and event.id:
                     # Behind a load balancer, other members answer the checks.
-                    if int(event.id) < expected:
-                        raise Unavailable(f"the member is lagging: it has revision {event.id} of {expected}")
-                    expected = self._seen
+                    lag = Unavailable(f"the member is lagging: it has revision {event.id} of {expected}")
+                    self._lag = lag if int(event.id) < expected else None
+                    expected = self._drained  # a newer revision may be younger than the next event in the buffer
                     source.received = time.monotonic()
+                self._last = event.id or self._last
         raise Unavailable(f"{answer.endpoint.url} ended the watch")
 
     def _reached(self, revision: int) -> None:
@@ -1959,16 +2206,26 @@ class _Follower:
             self._goal = None
 
     def _meanwhile(self, member: _Target, source: _Input) -> float:
-        if source.idle:  # the other revisions have changed other keys
-            self._reached(self._seen)
-        if not self._check.left():
-            silence, asked = time.monotonic() - source.received, _now()
+        """Leaves a member only when its stream is drained, because no other one may still have those changes."""
+        silence = time.monotonic() - source.received
+        if source.waited >= _DRAINED_SECONDS:
+            if fault := self._failed_check or self._lag:
+                raise fault
             if silence > WATCH_TIMEOUT:
                 raise Unavailable(f"{member.route.endpoint.url} has sent nothing for {WATCH_TIMEOUT:g} seconds")
-            if self._is_current(member) and silence < WATCH_TIMEOUT * 2 / 3:
-                self._goal = self._goal or (self._seen, asked)
+            self._drained = self._seen
+            self._reached(self._seen)  # the other revisions have changed other keys
+        if not self._check.left():
+            asked, self._failed_check = _now(), None
+            try:
+                if self._is_current(member) and silence < WATCH_TIMEOUT * 2 / 3:
+                    self._goal = self._goal or (self._seen, asked)
+            except KVError as error:
+                self._failed_check = error
             self._check = _Deadline(_CHECK_INTERVAL)
-        return _CHECK_INTERVAL / 6 if self._goal else self._check.left()
+        if self._failed_check or self._lag:
+            return _DRAINED_SECONDS - source.waited
+        return _DRAINED_SECONDS if self._goal else self._check.left()
 
     def _is_current(self, member: _Target) -> bool:
         """A member that hangs keeps its streams open, but fails a linearizable read. Raises to leave the member."""
@@ -1988,6 +2245,17 @@ class _Follower:
             raise _other_cluster(f"has seen revision {self._seen}, but reached a cluster with revision {revision}")
         self._seen = revision
         return True
+
+
+class _Changes:
+    """The source of a `Watch` of changes."""
+
+    def __init__(self, transport: _Transport, query: str, first_key: bytes) -> None:
+        self._follower = _Follower(transport, _Following(), query, first_key)
+
+    def __call__(self, state: _Following, last: list[Change]) -> Generator[list[Change], None, None]:
+        self._follower = self._follower.successor(state, last[0].revision if last else 0)
+        return self._follower.revisions()
 
 
 def _other_cluster(finding: str) -> Compacted:
@@ -2047,46 +2315,60 @@ def _insist(transport: _Transport, request: _Request) -> _Answer:
                 raise
 
 
-def _grant(transport: _Transport, ttl: int, timeout: float) -> tuple[int, float]:
+def _grant(transport: _Transport, ttl: int, timeout: float, canceled: _Signal | None = None) -> tuple[int, float]:
     """Returns a new lease, and a time before its start. A lease whose response is not used expires without keys."""
     stop = _Signal()
     request = _for_lease(_post("/api/v1/leases", {"ttl": str(ttl)}), ttl, transport.within(timeout))
     transport.at_shutdown.add(stop.set)
     try:
-        answer = _insist(transport, replace(request, doubt=None, urgent=False, stop=stop))
+        with (canceled or _Signal()).calls(stop.set):
+            answer = _insist(transport, replace(request, doubt=None, urgent=False, stop=stop))
     finally:
         transport.at_shutdown.discard(stop.set)
     return int(answer.json()["id"], 16), answer.sent
 
 
 class _Keeper:
-    """A loss is final. The renewals still continue, to protect an owner who has not stopped yet if they can."""
+    """A loss is final and ends the renewals, so the lease expires even if its owner never releases it.
 
-    def __init__(self, transport: _Transport, lease: int, ttl: int, requested: float) -> None:
+    A forked child neither renews nor releases the lease. It sees in shared memory whether its parent holds it.
+    """
+
+    def __init__(self, transport: _Transport, lease: int, ttl: int, requested: float, waiting: bool = False) -> None:
         self.transport = transport
         self.lease = lease
         self.ttl = max(ttl, _SHORTEST_TTL)
         self.loss: LeaseLost | None = None
-        self.ended = _Signal()
-        self.waiting = False
+        self.ended = ended = _Signal()
+        self.waiting = waiting
         """A contender relies on nothing yet, so only the cluster decides whether its lease has expired."""
-        self._stopped = _Signal()
-        self._renewed = requested
+        self._renewed: Any = memoryview(mmap.mmap(-1, 8)).cast("d")
+        self._renewed[0] = requested
         self._failure: Exception | None = None
         self._guard = threading.RLock()
         self._listeners: list[threading.Thread] = []
         self._released = False
-        self._process = os.getpid()
+        self._inherited = False
         transport.at_shutdown.add(self._shut_down)
-        _spawn("lease", self._keep)
+        _FORKS.add_heir(self)
+        _spawn("lease", lambda: self._keep(ended))
+
+    def _after_fork(self) -> None:
+        self._inherited = True
+        self._guard = threading.RLock()
+        self.ended = self.ended.for_child()
 
     def left(self) -> float:
-        return self._renewed + self.ttl * _TRUSTED_SHARE - _now()
+        return float(self._renewed[0]) + self.ttl * _TRUSTED_SHARE - _now()
 
     def is_held(self) -> bool:
         """Reads the clock, so it is right also after a pause of the process."""
+        _FORKS.notice()
         if not self.waiting and self.left() <= 0:
-            self.lose("no member has renewed it in time", self._failure)
+            if self._inherited:
+                self.lose("the parent process no longer holds it")
+            else:
+                self.lose("no member has renewed it in time", self._failure)
         return not self.ended.is_set()
 
     def lose(self, reason: str, cause: Exception | None = None) -> None:
@@ -2095,7 +2377,13 @@ class _Keeper:
                 problem = (cause.status, cause.code) if isinstance(cause, KVError) else (None, None)
                 self.loss = LeaseLost(f"lease {_lease_id(self.lease)} is lost: {reason}", *problem)
                 self.loss.__cause__ = cause
-                self.ended.set()
+                self._end()
+
+    def _end(self) -> None:
+        shared, self._renewed = self._renewed, [self._renewed[0]]  # frees the mapping
+        if not self._inherited:
+            shared[0] = -math.inf
+        self.ended.set()
 
     def require(self) -> None:
         if not self.is_held():
@@ -2110,28 +2398,31 @@ class _Keeper:
         return not self.is_held()
 
     def on_loss(self, action: Callable[[], object]) -> None:
+        _FORKS.notice()
+        ended = self.ended
+
         def listen() -> None:
             self.wait()
             try:
-                if self.loss is not None:
+                if self.loss is not None and ended is self.ended:  # not in a forked child
                     action()
             except Exception:
                 _LOG.exception("an action of on_loss failed")
 
         self._listeners.append(_spawn("loss", listen))
 
-    def _keep(self) -> None:
-        pause = self._renewed + self.ttl / 5 - _now()
-        while not self._stopped.wait(pause):
+    def _keep(self, ended: _Signal) -> None:
+        pause = self._renewed[0] + self.ttl / 5 - _now()
+        while not ended.wait(pause) and self.is_held():
             try:
-                self.renew()
-                pause = self._renewed + self.ttl / 5 - _now()
+                self.renew(30 if self.waiting else min(30, self.left()))
+                pause = self._renewed[0] + self.ttl / 5 - _now()
             except Exception as error:  # the function for the token may raise anything
                 self._failure = error
                 pause = min(self.ttl / 20, RETRY_PAUSE)
 
     def renew(self, timeout: float = 30) -> None:
-        request = _Request("POST", f"/api/v1/leases/{_lease_id(self.lease)}/keepalive", stop=self._stopped)
+        request = _Request("POST", f"/api/v1/leases/{_lease_id(self.lease)}/keepalive", stop=self.ended)
         answer = self.transport.send(_for_lease(request, self.ttl, min(self.ttl, timeout)))
         try:
             if int(answer.json().get("ttl", 0)) <= 0:
@@ -2139,21 +2430,21 @@ class _Keeper:
         except KVError as error:
             if error.code == "lease_not_found":
                 self.lose("it has expired or was revoked", error)
-                self._stopped.set()
             raise
         with self._guard:
-            if self.is_held() or self.loss:  # the check records an expiry that this response must not hide
-                self._renewed, self._failure = max(self._renewed, answer.sent), None
+            if self.is_held():  # the check records an expiry that this response must not hide
+                self._renewed[0], self._failure = max(self._renewed[0], answer.sent), None
 
     def stop(self) -> None:
+        _FORKS.notice()
         self.transport.at_shutdown.discard(self._shut_down)
         with self._guard:
             if self.is_held():
-                self.ended.set()
-        self._stopped.set()
+                self._end()
 
     def release(self, timeout: float = _RELEASE_SECONDS) -> None:
-        if self._released or self._process != os.getpid():
+        _FORKS.notice()
+        if self._released or self._inherited:
             return
         self.stop()
         request = _Request("DELETE", f"/api/v1/leases/{_lease_id(self.lease)}")
@@ -2171,6 +2462,179 @@ class _Keeper:
             if listener is not threading.current_thread():
                 listener.join(notice.left())
         self.release(deadline.left())
+
+
+# ===== _sessions.py
+
+# The TTL of a session is three timeouts of the client, within these limits in seconds.
+_SESSION_TTLS = 60, 3600
+
+# The seconds for the first attempt of a write. They double whenever they were too few.
+_ATTEMPT_SECONDS = 2.0
+
+# The seconds to revoke a session. After them, it expires by itself.
+_REVOKE_SECONDS = 1.0
+
+
+class _Session:
+    """A client session. It has the id and the lifetime of a lease."""
+
+    def __init__(self, transport: _Transport) -> None:
+        self._transport = transport
+        self.ttl = math.ceil(min(max(3 * (transport.timeout or 0), _SESSION_TTLS[0]), _SESSION_TTLS[1]))
+        self._id = ""
+        self._renewed = -math.inf
+        self._renewing = threading.RLock()
+        self._guard = threading.RLock()
+        self._numbers = itertools.count(1)
+        self._unfinished: set[int] = set()
+        self._retired = False
+        self._process = os.getpid()
+
+    def begin(self) -> int | None:
+        """Returns the sequence number for a write, or None if the session is retired."""
+        with self._guard:
+            if self._retired:
+                return None
+            self._unfinished.add(number := next(self._numbers))
+            return number
+
+    def header(self, number: int) -> str:
+        with self._guard:
+            return f"{self._id}/{number}/{min(self._unfinished)}"
+
+    def finish(self, number: int | None = None, retire: bool = False) -> None:
+        """A retired session is revoked after its last write, whose outcome would else be unknown."""
+        with self._guard:
+            self._unfinished.discard(number or 0)
+            self._retired |= retire
+            if self._unfinished or not self._retired or not self._id or self._process != os.getpid():
+                return
+            path, self._id = f"/api/v1/leases/{self._id}", ""
+        with suppress(Exception):
+            self._transport.send(_Request("DELETE", path, timeout=_REVOKE_SECONDS, repeatable=True))
+
+    def prepare(self, deadline: _Deadline) -> None:
+        """Opens or renews the session if that is due. One thread does so for all."""
+        if not self._renewing.acquire(timeout=deadline.left()):
+            raise Unavailable("timed out while another thread opened or renewed the client session")
+        try:
+            if _now() - self._renewed > self.ttl / 3:
+                self._renewed = (self._renew if self._id else self._open)(deadline.left()).sent
+        finally:
+            self._renewing.release()
+
+    def _open(self, timeout: float) -> _Answer:
+        def refuses(answer: _Answer) -> bool:
+            return answer.status == 404 or answer.code == "sessions_unavailable"
+
+        request = _post("/api/v1/sessions", {"ttl": str(self.ttl)}, repeatable=True)
+        answer = self._transport.send(replace(request, timeout=timeout, doubt=refuses))
+        if answer.code == "path_not_found" and not answer.endpoint.path:
+            reason = f"{answer.endpoint.url} is too old for exactly_once, so nothing was written; upgrade all members"
+            raise KVError(reason, answer.status, "sessions_unavailable")
+        self._id = answer.json()["id"]
+        return answer
+
+    def _renew(self, timeout: float) -> _Answer:
+        request = _Request("POST", f"/api/v1/leases/{self._id}/keepalive", timeout=timeout, repeatable=True)
+        answer = self._transport.send(request)
+        if answer.code == "lease_not_found" or answer.status == 403:
+            raise KVError(f"the client session has ended: {answer.reason}", answer.status, "session_ended")
+        return answer.checked()
+
+
+class _Sessions:
+    """The current session of a client, which its threads share. A forked or unpickled client has its own."""
+
+    def __init__(self, transport: _Transport) -> None:
+        self._transport = transport
+        self._after_fork()
+        _FORKS.add_heir(self)
+
+    def __reduce__(self) -> tuple[type[_Sessions], tuple[_Transport]]:
+        return _Sessions, (self._transport,)
+
+    def _after_fork(self) -> None:
+        self._guard = threading.RLock()
+        self._session = _Session(self._transport)
+
+    def close(self) -> None:
+        _FORKS.notice()
+        self._session.finish(retire=True)
+
+    def send(self, request: _Request) -> _Answer:
+        _FORKS.notice()
+        write = _SessionWrite(self._transport, request)
+        while True:
+            with self._guard:
+                while (number := self._session.begin()) is None:
+                    self._session = _Session(self._transport)
+                session = self._session
+            try:
+                if (answer := write.run(session, number)) is not None:
+                    return answer
+            finally:
+                session.finish(number)
+
+
+class _SessionWrite:
+    """The attempts of one write. Once one may have been applied, the write stays with its session and number."""
+
+    def __init__(self, transport: _Transport, request: _Request) -> None:
+        self._transport = transport
+        self._request = replace(request, path=request.path + ("&" if "?" in request.path else "?") + "once=true")
+        self._deadline = _Deadline(transport.timeout)
+        self._limit = _ATTEMPT_SECONDS
+        self._pause = RETRY_PAUSE / 32
+        self._in_doubt = False
+
+    def run(self, session: _Session, number: int) -> _Answer | None:
+        """Returns the result, or None if the write has had no effect and needs a new session."""
+        while True:
+            try:
+                return self._attempt(session, number)
+            except Exception as error:
+                status, code = (error.status, error.code) if isinstance(error, KVError) else (None, None)
+                if ended := code == "session_ended":
+                    session.finish(retire=True)
+                    if not self._in_doubt and self._back_off():
+                        return None
+                else:
+                    self._in_doubt |= isinstance(error, OutcomeUnknown)
+                    if self._may_pass(error, status, code) and self._back_off():
+                        continue
+                reason = str(error).removesuffix(_MAYBE_APPLIED)
+                if self._in_doubt:
+                    raise OutcomeUnknown(reason + _MAYBE_APPLIED, status, code) from error
+                if ended:
+                    raise Unavailable("the client session has ended before the write", status, code) from error
+                raise
+
+    def _attempt(self, session: _Session, number: int) -> _Answer:
+        session.prepare(self._deadline)
+        left = self._deadline.left()
+        limit = _Deadline(min(self._limit, session.ttl / 3, left / 2 if left > RETRY_PAUSE else left))
+        headers = {**self._request.headers, "X-KV-Once": session.header(number)}
+        try:
+            answer = self._transport.send(replace(self._request, headers=headers, timeout=limit.left()))
+        finally:
+            self._limit *= 1 if limit.left() else 2
+        # Any other error says nothing about the earlier attempts.
+        return answer if answer.is_stored_result or not self._in_doubt else answer.checked()
+
+    def _may_pass(self, error: Exception, status: int | None, code: str | None) -> bool:
+        if code in ("sessions_unavailable", "result_released"):
+            return False
+        if isinstance(error, (Unavailable, OutcomeUnknown)) or status == 500:
+            return True
+        return self._in_doubt and self._transport.may_pass(error)
+
+    def _back_off(self) -> bool:
+        """Returns whether time is left for another attempt."""
+        time.sleep(min(self._pause * random.SystemRandom().uniform(0.5, 1), self._deadline.left()))
+        self._pause = min(2 * self._pause, RETRY_PAUSE)
+        return self._deadline.left() > 0
 
 
 # ===== _token_routes.py
@@ -2400,6 +2864,7 @@ _LONGEST_PAUSE = 4.0
 
 @dataclass(frozen=True)
 class _Update:
+    cluster: str
     revision: int
     changes: list[Change]
     listed: bool = False
@@ -2413,22 +2878,32 @@ class _Update:
 
 
 def _updates(
-    transport: _Transport, state: _Following, prefix: bytes, entries: dict[bytes, Entry], endless: bool
+    transport: _Transport,
+    state: _Following,
+    prefix: bytes,
+    entries: dict[bytes, Entry],
+    endless: bool,
+    started: bool = False,
+    position: tuple[str, int] | None = None,
 ) -> Generator[_Update, None, None]:
-    """Yields what the caller must apply to `entries`. If it is `endless`, it raises only before the first update."""
-    started = False
+    """Yields what the caller must apply to `entries`. If it is `endless`, it raises only before it has `started`.
+
+    A `position` is the cluster and the revision of the entries, and saves the first list.
+    """
     pause = 0.0
     while not state.stop.wait(pause):
         try:
-            cluster, revision, listed = _list_prefix(transport, state, prefix)
+            cluster, revision, listed = (*position, None) if position else _list_prefix(transport, state, prefix)
+            position = None
             query = _query(prefix=prefix, from_revision=revision + 1)
             with closing(_Follower(transport, state, query, prefix, revision, cluster).revisions()) as revisions:
                 next(revisions)
                 started, pause = True, 0.0
-                yield _replacement(entries, revision, listed)
+                if listed is not None:
+                    yield _Update(cluster, revision, _replacement(entries, revision, listed), listed=True)
                 del listed
                 for changes in filter(None, revisions):
-                    yield _Update(changes[0].revision, changes)
+                    yield _Update(cluster, changes[0].revision, changes)
         except Exception as error:
             if not started or not (endless or isinstance(error, (Compacted, Unavailable))):
                 raise
@@ -2450,102 +2925,152 @@ def _list_prefix(transport: _Transport, state: _Following, prefix: bytes) -> tup
             return *origin, entries
 
 
-def _replacement(old: dict[bytes, Entry], revision: int, new: dict[bytes, Entry]) -> _Update:
+def _replacement(old: dict[bytes, Entry], revision: int, new: dict[bytes, Entry]) -> list[Change]:
     keys = sorted(key for key in old.keys() | new.keys() if old.get(key) != new.get(key))
-    changes = [Change(revision, key, new.get(key), ends_revision=key == keys[-1]) for key in keys]
-    return _Update(revision, changes, listed=True)
+    return [Change(revision, key, new.get(key), ends_revision=key == keys[-1]) for key in keys]
 
 
-def _leaders(transport: _Transport, state: _Following, name: bytes) -> Generator[list[Entry | None], None, None]:
+def _leaders(
+    transport: _Transport, name: bytes, state: _Following, last: list[Entry | None]
+) -> Generator[list[Entry | None], None, None]:
     """Yields the oldest key below a name when it or its value changes. Repeated requests rewrite it unchanged."""
     contenders: dict[bytes, Entry] = {}
-    known: object = ()
-    with closing(_updates(transport, state, name + b"/", contenders, endless=False)) as updates:
+    with closing(_updates(transport, state, name + b"/", contenders, endless=False, started=bool(last))) as updates:
         for update in updates:
             update.apply(contenders)
             if update.listed:
                 state.confirm()
             leader = min(contenders.values(), key=lambda each: (each.create_revision, each.raw_key), default=None)
-            identity = leader and (leader.raw_key, leader.create_revision, leader.value)
-            if identity != known:
-                known = identity
+            if not last or _identity(leader) != _identity(last[0]):
+                last = [leader]
                 yield [leader]
+
+
+def _identity(leader: Entry | None) -> object:
+    return leader and (leader.raw_key, leader.create_revision, leader.value)
 
 
 # ===== _watch.py
 
 Result = TypeVar("Result")
 
+# Starts the batches of a watch. After a fork, the list has the last item that was received, if there is one.
+_Source = Callable[[_Following, list[Result]], Generator[list[Result], None, None]]
 
-class Watch(Generator[Result, None, None], Generic[Result]):
-    """The result of `Client.watch` and `Client.observe`. One thread at a time reads it, and any thread may close it.
 
-    It receives, reconnects and checks its member only while it is read.
+class _Reader(Generic[Result]):
+    """Receives the items of a watch. It does not refer to the `Watch`, so one that is dropped still ends."""
+
+    def __init__(self, transport: _Transport, start: _Source[Result]) -> None:
+        self.items: deque[Result] = deque()
+        self._transport = transport
+        self._start = start
+        self._last: list[Result] = []
+        self._closed = False
+        self._begin()
+        _FORKS.add_heir(self)
+
+    def _begin(self) -> None:
+        self.state = _Following()
+        self.source = self._start(self.state, self._last)
+        self._reading: _Task[list[Result]] | None = None
+        self._transport.at_shutdown.add(self.close)
+
+    def _after_fork(self) -> None:
+        if not self._closed:
+            self._begin()
+
+    def read_ahead(self) -> _Signal:
+        """Lets a thread wait for the next batch. After the signal, `receive` does not wait."""
+        read = functools.partial(_next_batch, self.source, self.state)
+        self._reading = self._reading or _Task("watch", read, endless=True)
+        return self._reading.done
+
+    def receive(self) -> None:
+        state, reading, self._reading = self.state, self._reading, None
+        try:
+            if reading:
+                reading.done.wait()
+            if state is self.state:  # a greenlet can wake up in a child
+                batch = reading.result() if reading else _next_batch(self.source, state)
+                self._last = batch[-1:] or self._last
+                self.items += batch
+        except BaseException:
+            if state is self.state:
+                self.close()
+            raise
+
+    def close(self) -> None:
+        self._closed = True
+        self._transport.at_shutdown.discard(self.close)
+        self.state.stop.set()
+        with suppress(ValueError):  # the thread that reads closes the connection
+            self.source.close()
+
+
+class Watch(Generator[Result, None, None], _AsyncExit, Generic[Result]):
+    """The result of `Client.watch` and `Client.observe`, for `for` and `async for`.
+
+    One thread or task at a time reads it, and any may close it. It receives, reconnects and checks its member only
+    while it is read. A canceled read leaves its change for the next one.
     """
 
-    def __init__(self, transport: _Transport, state: _Following, source: Generator[list[Result], None, None]) -> None:
-        self._state = state
-        self._source = source
-        self._reading: futures.Future[list[Result]] | None = None
-
-        def close() -> None:
-            transport.at_shutdown.discard(close)
-            state.stop.set()
-            with suppress(ValueError):  # the thread that reads closes the connection
-                source.close()
-
-        self._close = close
-        self._items: deque[Result] = deque()
-        transport.at_shutdown.add(close)
-        weakref.finalize(self, close)
-        self._receive()
-        state.confirm()
+    def __init__(self, transport: _Transport, start: _Source[Result]) -> None:
+        self._reader = _Reader(transport, start)
+        weakref.finalize(self, self._reader.close)
+        self._reader.receive()
+        self._reader.state.confirm()
 
     def __next__(self) -> Result:
         while not self.closed:
-            if self._items:
-                return self._items.popleft()
-            self._receive()
+            if self._reader.items:
+                return self._reader.items.popleft()
+            self._reader.receive()
         raise StopIteration
+
+    def __aiter__(self) -> Watch[Result]:
+        return self
+
+    async def __anext__(self) -> Result:
+        while not self.closed:
+            if self._reader.items:
+                return self._reader.items.popleft()
+            if (arrived := self._reader.read_ahead()).is_set():
+                self._reader.receive()
+            else:
+                await _until(arrived)
+        raise StopAsyncIteration
 
     def poll(self, timeout: Duration) -> list[Result]:
         """Returns the rest of this revision or all of the next one; nothing after the timeout, or if it is closed."""
-        deadline = _Deadline(_seconds("timeout", timeout))
-        while not self._items and not self.closed:
-            self._reading = self._reading or _read_ahead(self._source, self._state)
-            if futures.wait([self._reading], deadline.left()).done:
-                self._receive()
-            elif not deadline.left():
+        deadline, reader = _Deadline(_seconds("timeout", timeout)), self._reader
+        while not self.closed and not reader.items:
+            if (arrived := reader.read_ahead()).is_set():
+                reader.receive()
+            elif not arrived.wait(deadline.left()) and not deadline.left():
                 break
-        items, self._items = self._items, deque()
+        items, reader.items = reader.items, deque()
         return [] if self.closed else list(items)
-
-    def _receive(self) -> None:
-        reading, self._reading = self._reading, None
-        try:
-            self._items.extend(reading.result() if reading else _next_batch(self._source, self._state))
-        except BaseException:
-            self.close()
-            raise
 
     @property
     def closed(self) -> bool:
-        return self._state.stop.is_set()
+        _FORKS.notice()
+        return self._reader.state.stop.is_set()
 
     def is_stale(self) -> bool:
         """Whether it may be behind: it has lost its member, or may lack changes that are 10 seconds old."""
-        return self._state.is_stale()
+        return self._reader.state.is_stale()
 
     def close(self) -> None:
-        """Ends the iteration, also in a thread that waits."""
-        self._close()
+        """Ends the iteration, also in a thread or task that waits."""
+        self._reader.close()
 
     def send(self, value: None) -> Result:
         return next(self)
 
     def throw(self, *error: Any) -> Result:
         self.close()
-        return self._source.throw(*error)[0]
+        return self._reader.source.throw(*error)[0]
 
     def __enter__(self) -> Watch[Result]:
         return self
@@ -2556,7 +3081,8 @@ class Watch(Generator[Result, None, None], Generic[Result]):
 
 def _next_batch(source: Generator[list[Result], None, None], state: _Following) -> list[Result]:
     try:
-        return next(source)
+        batch = next(source)
+        return [] if state.stop.is_set() else batch
     except Exception:
         if state.stop.is_set():
             return []
@@ -2565,20 +3091,6 @@ def _next_batch(source: Generator[list[Result], None, None], state: _Following) 
         if state.stop.is_set():
             with suppress(ValueError):  # the thread that has stopped it does the same
                 source.close()
-
-
-def _read_ahead(source: Generator[list[Result], None, None], state: _Following) -> futures.Future[list[Result]]:
-    """The thread does not refer to the watch, so a watch that is dropped still ends."""
-    batch: futures.Future[list[Result]] = futures.Future()
-
-    def read() -> None:
-        try:
-            batch.set_result(_next_batch(source, state))
-        except Exception as error:
-            batch.set_exception(error)
-
-    _spawn("watch", read)
-    return batch
 
 
 # ===== _contender.py
@@ -2607,7 +3119,6 @@ class _Contender:
 
     def acquire(self) -> tuple[bytes, int]:
         """Returns the key and its revision. Gives up after failures for both the TTL and the client's timeout."""
-        self._keeper.waiting = True
         outage: _Deadline | None = None
         while True:
             wait = 0 if outage else math.ceil(min(LOCK_WAIT, self._patience.left()))
@@ -2704,8 +3215,8 @@ class _Held:
         self._keeper.on_loss(action)
 
 
-class RenewedLease(_Held):
-    """A lease that a thread renews until it is closed. `Client.lease` creates it."""
+class RenewedLease(_Held, _AsyncExit):
+    """A lease that a thread renews until it is closed or lost. `Client.lease` creates it."""
 
     @property
     def id(self) -> int:
@@ -2724,7 +3235,11 @@ class RenewedLease(_Held):
 
 # ===== _copy.py
 
-class PrefixCopy:
+# An unused copy resumes this many seconds after a fork. The child may first close files, patch modules or call exec.
+_RESUME_SECONDS = 0.5
+
+
+class PrefixCopy(_AsyncExit):
     """The keys with a prefix, which a thread keeps current. `Client.copy` creates it. Any thread may use it.
 
     It always has the state of one revision, and keeps the last one while it is stale.
@@ -2734,48 +3249,92 @@ class PrefixCopy:
         self, transport: _Transport, prefix: bytes, on_change: Callable[[list[Change]], object] | None
     ) -> None:
         self._transport = transport
+        self._prefix = prefix
         self._on_change = on_change
-        self._state = _Following()
+        self._state = state = _Following()
         self._guard = threading.Condition()
         self._entries: dict[bytes, Entry] = {}
         self._revision = 0
-        self._updates = _updates(transport, self._state, prefix, self._entries, endless=True)
-        first = next(self._updates)
-        self._apply(first)
+        self._cluster = ""
+        self._untold: _Update | None = None
+        """The update that is being applied or reported. A forked child finishes it."""
+        self._listening_thread: int | None = None
+        self._paused: list[Callable[[], None]] = []
+        updates = _updates(transport, state, prefix, self._entries, endless=True)
+        self._apply(next(updates))
+        state.confirm()
         transport.at_shutdown.add(self.close)
-        _spawn("copy", lambda: self._follow(first))
+        _FORKS.add_heir(self)
+        _spawn("copy", lambda: self._follow(state, updates))
 
-    def _follow(self, first: _Update) -> None:
-        with closing(self._updates):
-            self._tell(list(first.changes))
-            first.changes.clear()
-            for update in self._updates:
-                self._apply(update)
-                if update.changes:
-                    self._tell(update.changes)
+    def _follow(self, state: _Following, updates: Generator[_Update, None, None]) -> None:
+        try:
+            with closing(updates):
+                self._tell(state)
+                for update in updates:
+                    if state.stop.is_set():
+                        return
+                    with self._guard:
+                        self._apply(update)
+                        if update.listed:
+                            state.confirm()
+                    if not update.changes:
+                        self._untold = None
+                    self._tell(state)
+        except BaseException as error:  # such as sys.exit in the function for the token
+            state.fail(RuntimeError(f"the thread of the copy has ended with {error!r}"))
+            raise
 
     def _apply(self, update: _Update) -> None:
         with self._guard:
+            self._untold = update
             update.apply(self._entries)
-            self._revision = update.revision
+            self._cluster, self._revision = update.cluster, update.revision
             self._guard.notify_all()
-            if update.listed:
-                self._state.confirm()
 
-    def _tell(self, changes: list[Change]) -> None:
+    def _tell(self, state: _Following) -> None:
         try:
-            if self._on_change is not None and not self._state.stop.is_set():
-                self._on_change(changes)
-        except Exception:
+            if self._on_change is not None and self._untold is not None and not state.stop.is_set():
+                self._listening_thread = threading.get_ident()
+                self._on_change(list(self._untold.changes))
+        except BaseException:
             _LOG.exception("on_change of a copy failed")
+        if state is self._state:
+            self._untold = self._listening_thread = None
+
+    def _after_fork(self) -> None:
+        self._guard = threading.Condition()
+        if self._untold is not None:
+            self._apply(self._untold)
+        if self._state.stop.for_child().is_set():
+            return
+        if self._listening_thread == threading.get_ident():
+            self._on_change = None  # it has forked, and would do so again in each child
+        self._state = state = _Following()
+        position = self._cluster, self._revision
+        updates = _updates(
+            self._transport, state, self._prefix, self._entries, endless=True, started=True, position=position
+        )
+        self._paused = paused = [lambda: self._follow(state, updates)]
+        self._transport.at_shutdown.add(self.close)
+        with suppress(RuntimeError):  # without this thread, the first use resumes it
+            _thread.start_new_thread(_resume_later, (paused,))  # Thread.start would wait
+
+    def _resume(self) -> None:
+        _FORKS.notice()
+        if self._paused:
+            with suppress(IndexError):  # another thread was faster
+                _spawn("copy", self._paused.pop())
 
     def get(self, key: Text) -> Entry | None:
         """Returns the entry of a key, which includes the prefix."""
+        self._resume()
         with self._guard:
             return self._entries.get(_bytes(key))
 
     def snapshot(self) -> tuple[int, list[Entry]]:
         """Returns a revision, and the entries at this revision in the order of their keys."""
+        self._resume()
         with self._guard:
             revision, entries = self._revision, list(self._entries.values())
         return revision, sorted(entries, key=lambda entry: entry.raw_key)
@@ -2786,10 +3345,12 @@ class PrefixCopy:
     @property
     def revision(self) -> int:
         """The revision of the last list or change."""
+        self._resume()
         return self._revision
 
     def wait_for_revision(self, revision: int, timeout: Duration) -> bool:
         """Waits until the copy has a write to one of its keys. Returns False after the timeout, or if it is closed."""
+        self._resume()
         seconds = _Deadline(_seconds("timeout", timeout)).left()
         with self._guard:
             self._guard.wait_for(lambda: self._revision >= revision or self._state.stop.is_set(), seconds)
@@ -2797,6 +3358,7 @@ class PrefixCopy:
 
     def is_stale(self) -> bool:
         """Whether it may be behind: it has lost its member, or may lack changes that are 10 seconds old."""
+        self._resume()
         return self._state.is_stale()
 
     @property
@@ -2806,6 +3368,7 @@ class PrefixCopy:
 
     def close(self) -> None:
         """Stops the updates. The copy is stale from now on."""
+        _FORKS.notice()
         self._transport.at_shutdown.discard(self.close)
         self._state.stop.set()
         with self._guard:
@@ -2818,17 +3381,33 @@ class PrefixCopy:
         self.close()
 
 
+def _resume_later(paused: list[Callable[[], None]]) -> None:
+    time.sleep(_RESUME_SECONDS)
+    with suppress(IndexError):  # a use has resumed it
+        paused.pop()()
+
+
 # ===== _lock.py
 
 # How often an owner reads the key of its lock, in seconds.
 _KEY_INTERVAL = 1.0
 
 
+class _Transactor(Protocol):
+    """What a lock needs of a `Client`."""
+
+    _transport: _Transport
+
+    def txn(
+        self, compare: Iterable[Compare], success: Iterable[Put | Delete | Get], failure: Iterable[Put | Delete | Get]
+    ) -> TxnResult: ...
+
+
 class Lock(_Held):
     """A lock that this process holds. Threads renew its lease, and check that its key exists."""
 
-    def __init__(self, client: Client, lease: int, ttl: int, requested: float) -> None:
-        super().__init__(_Keeper(client._transport, lease, ttl, requested))
+    def __init__(self, client: _Transactor, lease: int, ttl: int, requested: float, *, _waiting: bool = False) -> None:
+        super().__init__(_Keeper(client._transport, lease, ttl, requested, _waiting))
         self.revision = 0
         """Grows with each owner. Send it along with writes to other systems, which can then reject an earlier owner."""
         self.lease = lease
@@ -2865,21 +3444,22 @@ class Lock(_Held):
             self._keeper.lose(f"the key {self.key!r} of its lock was deleted or replaced")
 
     def _check_key(self) -> None:
-        keeper = self._keeper
-        request = _Request("GET", "/api/v1/kv" + _query(key_base64=_base64(self.raw_key)), stop=keeper.ended)
+        keeper, ended = self._keeper, self._keeper.ended
+        request = _Request("GET", "/api/v1/kv" + _query(key_base64=_base64(self.raw_key)), stop=ended)
         request = replace(_for_lease(request, keeper.ttl, 5), urgent=False)
-        while not keeper.wait(_KEY_INTERVAL):
+        while not keeper.wait(_KEY_INTERVAL) and not ended.is_set():
             with suppress(Exception):  # whether a failure lasts too long is up to the renewals
                 answer = keeper.transport.send(request)
                 self._found(None if answer.code == "key_not_found" else answer.entry(self.raw_key))
 
 
-def _hold(client: Client, name: Text, value: str, ttl: int, timeout: float) -> Iterator[Lock]:
+def _hold(client: _Transactor, name: Text, value: str, ttl: int, timeout: float, canceled: _Signal) -> Iterator[Lock]:
     patience, limit = _Deadline(timeout), _Deadline(max(timeout, 0) + _LOCK_GRACE)
-    lease, requested = _grant(client._transport, ttl, limit.left())
-    lock = Lock(client, lease, ttl, requested)
+    lease, requested = _grant(client._transport, ttl, limit.left(), canceled)
+    lock = Lock(client, lease, ttl, requested, _waiting=True)
     try:
-        lock.raw_key, lock.revision = _Contender(lock._keeper, name, value, patience, limit).acquire()
+        with canceled.calls(lock.stop):
+            lock.raw_key, lock.revision = _Contender(lock._keeper, name, value, patience, limit).acquire()
     except BaseException:
         _aside("release", lock._keeper.release).wait(limit.left())
         raise
@@ -2899,7 +3479,7 @@ _MAX_SEARCH_PAGE_SIZE = 1000
 _MAX_SEARCH_BYTES = 256
 
 
-class Client(_TokenRoutes, _Undo):
+class Client(_TokenRoutes, _Undo, _AsyncExit):
     """A client of a cluster."""
 
     def __init__(
@@ -2912,6 +3492,7 @@ class Client(_TokenRoutes, _Undo):
         password: str = "",
         token: str | Callable[[], str] | None = None,
         idle_connections: int = 8,
+        exactly_once: bool = False,
         url: str | None = None,
     ) -> None:
         """Creates a client. It connects when the first request is sent.
@@ -2921,6 +3502,9 @@ class Client(_TokenRoutes, _Undo):
         scheme. `user` and `password`, or a `token`, log in to clusters with authentication. `token` can be a
         function, which each request calls to get the current one. Between requests, up to
         `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
+
+        With `exactly_once`, the client retries `put`, `delete`, `delete_range` and `txn` until its timeout, and the
+        cluster applies each of them once.
         """
         if url is not None and endpoints != DEFAULT_ENDPOINT:
             raise TypeError("endpoints and url exclude each other")
@@ -2929,6 +3513,7 @@ class Client(_TokenRoutes, _Undo):
         nodes = _endpoints_of(endpoints if url is None else [url], tls=ssl_context is not None)
         login = _Login(user, password, token, nodes)
         self._transport = _Transport(nodes, _timeout_of(timeout), ssl_context, login, idle_connections)
+        self._sessions = _Sessions(self._transport) if exactly_once else None
 
     @classmethod
     def from_env(cls, **arguments: Any) -> Client:
@@ -2946,7 +3531,12 @@ class Client(_TokenRoutes, _Undo):
         return [endpoint.url for endpoint in self._transport.endpoints]
 
     def close(self) -> None:
-        """Closes the idle connections. A later request opens a new one. Watches and locks continue: see `shutdown`."""
+        """Closes the idle connections and the client session. A later request opens new ones.
+
+        Watches and locks continue: see `shutdown`.
+        """
+        if self._sessions is not None:
+            self._sessions.close()
         self._transport.close()
 
     def shutdown(self) -> None:
@@ -2954,9 +3544,12 @@ class Client(_TokenRoutes, _Undo):
 
         Owners learn of their loss first. Their actions of `on_loss` have up to 2 seconds before the release.
         """
+        _FORKS.notice()
         deadline = _Deadline(self._transport.within(_RELEASE_SECONDS))
         for done in [_aside("shutdown", action) for action in self._transport.at_shutdown]:
             done.wait(deadline.left())
+        if self._sessions is not None:
+            _aside("shutdown", self._sessions.close).wait(deadline.left())
         self.close()
 
     def __enter__(self) -> Client:
@@ -2967,6 +3560,12 @@ class Client(_TokenRoutes, _Undo):
 
     def __repr__(self) -> str:
         return f"Client({self.endpoints!r})"
+
+    def _change(self, request: _Request) -> _Answer:
+        """Sends a request that may change keys."""
+        if self._sessions is not None and request.is_write:
+            return self._sessions.send(request)
+        return self._transport.send(request)
 
     # --- one key
 
@@ -3003,14 +3602,14 @@ class Client(_TokenRoutes, _Undo):
             raise ValueError("if_absent and if_revision exclude each other")
         headers = {"If-None-Match": "*"} if if_absent else _if_match(if_revision)
         query = _query(lease=None if lease is None else _lease_id(lease), ttl=None if ttl is None else _ttl_of(ttl))
-        answer = self._transport.send(_Request("PUT", f"/api/v1/kv/{_quoted(key)}{query}", _bytes(value), headers))
+        answer = self._change(_Request("PUT", f"/api/v1/kv/{_quoted(key)}{query}", _bytes(value), headers))
         if answer.code == "precondition_failed":
             raise _condition_failed(answer, _bytes(key), if_revision)
         return answer.revision()
 
     def delete(self, key: Text, *, if_revision: int | None = None) -> bool:
         """Deletes a key. Returns False if it does not exist. For `if_revision`, see `put`."""
-        answer = self._transport.send(_Request("DELETE", f"/api/v1/kv/{_quoted(key)}", None, _if_match(if_revision)))
+        answer = self._change(_Request("DELETE", f"/api/v1/kv/{_quoted(key)}", None, _if_match(if_revision)))
         if answer.code == "precondition_failed":
             raise _condition_failed(answer, _bytes(key), if_revision)
         if answer.code == "key_not_found":
@@ -3124,7 +3723,7 @@ class Client(_TokenRoutes, _Undo):
         given = _range(prefix, start, end)
         if "prefix" not in given and len(given) < 2:
             raise ValueError("delete_range requires a prefix, or start and end")
-        return int(self._transport.send(_Request("DELETE", "/api/v1/kv" + _query(**given))).json()["deleted"])
+        return int(self._change(_Request("DELETE", "/api/v1/kv" + _query(**given))).json()["deleted"])
 
     # --- transactions and changes
 
@@ -3144,7 +3743,7 @@ class Client(_TokenRoutes, _Undo):
             "failure": _txn_part("failure", failure, Put, Delete, Get),
         }
         read_only = all("get" in operation for operation in body["success"] + body["failure"])
-        return _txn_result_of_json(self._transport.send(_post("/api/v1/txn", body, repeatable=read_only)).json())
+        return _txn_result_of_json(self._change(_post("/api/v1/txn", body, repeatable=read_only)).json())
 
     def watch(
         self, key: Text | None = None, *, prefix: Text | None = None, from_revision: int | None = None
@@ -3162,9 +3761,7 @@ class Client(_TokenRoutes, _Undo):
             prefix=None if prefix is None else _bytes(prefix),
             from_revision=from_revision,
         )
-        state = _Following()
-        follower = _Follower(self._transport, state, query, _bytes(key or prefix or ""))
-        return Watch(self._transport, state, follower.revisions())
+        return Watch(self._transport, _Changes(self._transport, query, _bytes(key or prefix or "")))
 
     def copy(self, prefix: Text, *, on_change: Callable[[list[Change]], object] | None = None) -> PrefixCopy:
         """Lists the keys with a prefix, and keeps this copy current until it is closed.
@@ -3177,7 +3774,7 @@ class Client(_TokenRoutes, _Undo):
     # --- leases and locks
 
     def lease(self, ttl: Duration = 30) -> RenewedLease:
-        """Creates a lease, and renews it until it is closed."""
+        """Creates a lease, and renews it until it is closed or lost."""
         seconds = _ttl_of(ttl)
         lease, requested = _grant(self._transport, seconds, math.inf)
         return RenewedLease(_Keeper(self._transport, lease, seconds, requested))
@@ -3208,27 +3805,27 @@ class Client(_TokenRoutes, _Undo):
         """Returns the ids of all leases."""
         return [int(lease, 16) for lease in self._transport.get("/api/v1/leases")["leases"]]
 
-    @contextmanager
-    def lock(
-        self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None, value: str = ""
-    ) -> Iterator[Lock]:
-        """Holds a lock while the `with` block runs. Raises `LockTimeout` if another client holds it for `timeout`.
+    def lock(self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None, value: str = "") -> _Block[Lock]:
+        """Holds a lock during `with` or `async with`. Raises `LockTimeout` if another client holds it for `timeout`.
 
         If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second,
         and the call ends at most 3 seconds after the timeout. Observers see the `value`.
         """
-        patience = math.inf if timeout is None else _seconds("timeout", timeout)
-        if not isinstance(value, str):
-            raise TypeError(f"the value of a lock is str, not {type(value).__name__}")
-        yield from _hold(self, name, value, _ttl_of(ttl), patience)
+
+        def steps(canceled: _Signal) -> Iterator[Lock]:
+            patience = math.inf if timeout is None else _seconds("timeout", timeout)
+            if not isinstance(value, str):
+                raise TypeError(f"the value of a lock is str, not {type(value).__name__}")
+            yield from _hold(self, name, value, _ttl_of(ttl), patience, canceled)
+
+        return _Block(steps)
 
     def observe(self, name: Text) -> Watch[Entry | None]:
         """Returns the owner of a lock, which is the leader of an election, and then each next one. None means nobody.
 
         The `text` of the entry is the owner's value, and its `create_revision` the fencing token.
         """
-        state = _Following()
-        return Watch(self._transport, state, _leaders(self._transport, state, _bytes(name)))
+        return Watch(self._transport, functools.partial(_leaders, self._transport, _bytes(name)))
 
     # --- the cluster
 

@@ -150,15 +150,13 @@ class ConnectionTest(WithNode):
 
         self.assertEqual((2, 0), (len(self.opened), self.open_connections()))
 
-    def test_another_process_or_a_copy_opens_its_own_connection(self) -> None:
+    def test_a_copy_of_a_client_opens_its_own_connection(self) -> None:
         self.client.put("k", "v")
         for other in pickle.loads(pickle.dumps(self.client)), copy.deepcopy(self.client):
             with other:
                 self.assertEqual("v", other.get("k").text)
-        with mock.patch("os.getpid", lambda: 0):
-            self.client.get("k")
 
-        self.assertEqual(4, len(self.opened))
+        self.assertEqual(3, len(self.opened))
 
     def test_a_client_that_is_dropped_closes_its_connections(self) -> None:
         Client(self.node.url).get("k")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import queue
+import sys
 import threading
 from concurrent.futures import Future
 
@@ -38,6 +39,7 @@ class WithStreams(WithMembers):
     def setUp(self) -> None:
         super().setUp()
         self.patch("_CHECK_INTERVAL", 10 * LIMIT)
+        self.patch("_DRAINED_SECONDS", 0.005)
         self.patch("_Failover._patience", lambda _: LIMIT)
 
     def stream(self):
@@ -49,7 +51,7 @@ class WatchTest(WithStreams):
         for stop in (lambda watch: watch.close()), (lambda watch: self.client.shutdown()):
             watch = self.client.watch("k")
             changes = started(list, watch)
-            self.until(lambda watch=watch: watch._source.gi_running)
+            self.until(lambda watch=watch: watch._reader.source.gi_running)
             stop(watch)
             self.assertEqual([], changes.result(LIMIT))
             self.assertTrue(self.stream().ended.wait(LIMIT))
@@ -82,9 +84,29 @@ class WatchTest(WithStreams):
         self.all_answer(lambda method, path: ok({"revision": "20"}) if "count_only" in path else None)
         watch = self.client.watch("k")
         watch.poll(0)
-        self.until(lambda: self.node.requests)
+        self.until(lambda: len(self.node.requests) > 2)
         self.stream().wfile.write(b"event: progress\nid: 12\n\n" * 2)
         self.assertEqual("12", self.stream().headers["Last-Event-ID"])
+
+    def test_a_slow_reader_is_no_lagging_member(self) -> None:
+        self.patch("_CHECK_INTERVAL", 0)
+        self.all_answer(lambda method, path: ok({"revision": "20"}) if "count_only" in path else None)
+        watch = self.client.watch("k")
+        stream = self.stream()
+        stream.wfile.write(b"event: progress\nid: 12\n\n" * 2)
+        stream.emit(13, put("k"))
+        self.assertEqual([13], [change.revision for change in watch.poll(LIMIT)])
+        self.until(lambda: watch.poll(0) or len(self.node.requests) > 15)
+        self.assertTrue(self.streams.empty())
+
+    def test_a_watch_delivers_what_has_arrived_before_it_leaves_a_member(self) -> None:
+        self.patch("_CHECK_INTERVAL", 0)
+        self.all_answer(lambda method, path: problem(503, "no_leader") if "count_only" in path else None)
+        watch = self.client.watch("k")
+        self.stream().emit(10, put("k", "v" * 20_000))
+        self.assertEqual([10], [change.revision for change in watch.poll(LIMIT)])
+        watch.poll(0)
+        self.assertEqual("10", self.stream().headers["Last-Event-ID"])
 
     def test_a_watch_that_still_delivers_old_changes_is_stale(self) -> None:
         self.patch("_now", lambda: 0)
@@ -155,9 +177,10 @@ class CopyTest(WithStreams):
         self.assertTrue(copy.is_stale() and self.stream().ended.wait(LIMIT))
 
     def test_a_copy_outlasts_an_error_of_its_listener(self) -> None:
-        with self.assertLogs("paxoskv"), self.client.copy("", on_change=lambda changes: changes[0]) as copy:
-            self.stream().emit(10, put("a"))
-            self.assertTrue(copy.wait_for_revision(10, LIMIT))
+        for listener in (lambda changes: changes[0]), (lambda changes: changes or sys.exit()):
+            with self.assertLogs("paxoskv"), self.client.copy("", on_change=listener) as copy:
+                self.stream().emit(10, put("a"))
+                self.assertTrue(copy.wait_for_revision(10, LIMIT))
 
     def test_an_observer_sees_each_leader_once(self) -> None:
         leaders = self.client.observe("e")

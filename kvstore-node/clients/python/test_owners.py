@@ -15,7 +15,7 @@ from test_paxoskv import Answer, Stored, describe, problem
 OWNER = {"key": "job/ab", "lease": "00000000000000ab", "revision": "4"}
 
 
-class OwnerTest(WithMembers):
+class WithOwners(WithMembers):
     def setUp(self) -> None:
         super().setUp()
         self.now = 0.0
@@ -36,6 +36,8 @@ class OwnerTest(WithMembers):
     def requests(self, part: str) -> int:
         return sum(part in request for member in self.members for request in member.requests)
 
+
+class OwnerTest(WithOwners):
     def await_renewal(self, held) -> None:
         self.now += 1
         self.until(lambda: held._keeper.left() > 1)
@@ -82,8 +84,16 @@ class OwnerTest(WithMembers):
             self.now = 1.8
             self.assertIsInstance(lease.loss.__cause__, Unavailable)
             self.answers["/keepalive"] = ok({"ttl": "2"})
-            self.await_renewal(lease)
+            self.now = 0
             self.assertFalse(lease.is_held())
+
+    def test_the_renewals_end_with_a_loss_that_nobody_asks_about(self) -> None:
+        self.answers["/keepalive"] = problem(503, "no_leader")
+        others = set(threading.enumerate())
+        with self.client.lease(2):
+            (renewals,) = (each for each in set(threading.enumerate()) - others if each.name == "paxoskv-lease")
+            self.now = 1.8
+            self.until(lambda: not renewals.is_alive())
 
     def test_a_shutdown_tells_the_owner_before_it_releases(self) -> None:
         releases = []

@@ -19,18 +19,21 @@
 Endpoints
     Any member serves any request. If a member hangs, is down or cannot serve, the client sends the request to the
     next endpoint. It never resends a write whose response was lost, because that write may have been applied: it
-    raises `OutcomeUnknown`. The exception is `revert`, whose requests are safe to repeat.
+    raises `OutcomeUnknown`. The exceptions are `revert`, whose requests are safe to repeat, and the writes of a
+    `Client(..., exactly_once=True)`, which the cluster applies once however often they arrive.
 
 Text, bytes and durations
     Keys and values can be `str`, which is stored as UTF-8, or `bytes`. A duration is a number of seconds, a
     `timedelta`, or a text such as "1m30s".
 
-Threads
-    A client can be used by many threads, and after a fork. It reuses its connections.
+Threads, forks and asyncio
+    Many threads can use a client, which reuses its connections. In a forked child, copies and watches continue on
+    connections of their own, and leases and locks stay with the parent. `async for` and `async with` work too.
 """
 
 from __future__ import annotations
 
+from ._blocks import opening
 from ._client import Client
 from ._copy import PrefixCopy
 from ._errors import (
@@ -83,4 +86,5 @@ __all__ = [
     "TxnResult",
     "Unavailable",
     "Watch",
+    "opening",
 ]

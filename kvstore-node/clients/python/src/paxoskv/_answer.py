@@ -5,33 +5,13 @@ from __future__ import annotations
 import http.client
 import json
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ._endpoint import _WRONG_PORT, _Endpoint
-from ._errors import Compacted, ConditionFailed, KVError, Unavailable
+from ._errors import _ERRORS, ConditionFailed, KVError, _detail_of
+from ._events import _Stream
 from ._model import Entry
 from ._route import _Target
-
-if TYPE_CHECKING:
-    from ._events import _Stream
-
-# The errors for some HTTP statuses. Another member may be able to serve a request that was `Unavailable`.
-_ERRORS: dict[int, type[KVError]] = {
-    410: Compacted,
-    412: ConditionFailed,
-    429: Unavailable,
-    502: Unavailable,
-    503: Unavailable,
-    504: Unavailable,
-}
-
-# For these problems, a node gives advice about HTTP headers and parameters, which callers of this client cannot follow.
-_ADVICE = {
-    "login_required": "the cluster requires a login; give Client a user and password, a token, or an ssl_context"
-    " with a client certificate",
-    "timed_out": "the read timed out; retry it, or read with stale=True",
-    "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
-}
 
 
 @dataclass(frozen=True)
@@ -51,6 +31,11 @@ class _Answer:
     @property
     def cluster(self) -> str:
         return self.headers.get("X-KV-Cluster-Id", "")
+
+    @property
+    def is_stored_result(self) -> bool:
+        """Whether it is the final result of an exactly-once write, which may be an error."""
+        return "X-KV-Result" in self.headers
 
     @property
     def problem(self) -> dict[str, Any]:
@@ -114,15 +99,6 @@ class _Answer:
 
     def unexpected(self, fault: str) -> KVError:
         return KVError(f"the response of {self.endpoint.url} {fault}; {_WRONG_PORT}", self.status)
-
-
-def _detail_of(problem: dict[str, Any]) -> str:
-    detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
-    if problem.get("code") == "compacted":
-        finding, stop, reach = detail.partition(". ")
-        advice = "; read a newer revision, or call snapshot() and watch from the next one"
-        return finding.partition(";")[0] + advice + stop + reach
-    return _ADVICE.get(str(problem.get("code")), detail)
 
 
 def _condition_failed(answer: _Answer, key: bytes, if_revision: int | None) -> ConditionFailed:

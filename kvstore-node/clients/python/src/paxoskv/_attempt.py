@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import http.client
 import math
-import os
 import socket
 import ssl
 import threading
@@ -12,9 +11,9 @@ import time
 from contextlib import ExitStack
 from typing import Any, Callable, cast
 
-from ._answer import _ERRORS, _Answer
+from ._answer import _Answer
 from ._deadline import _Deadline, _Input
-from ._errors import OutcomeUnknown, Unavailable
+from ._errors import _ERRORS, OutcomeUnknown, Unavailable
 from ._events import _Stream
 from ._pool import _Connection, _now
 from ._request import _Request
@@ -69,7 +68,7 @@ class _Attempt:
             link = endpoint.connect(self.address, _Deadline(min(self._deadline.left(), _CONNECT_SECONDS)), context)
         except OSError as error:
             raise Unavailable(f"cannot connect: {endpoint.explain(error)}") from error
-        self._keep(_Connection(link, os.getpid(), _now(), _now()))
+        self._keep(_Connection(link, _now(), _now()))
 
     def _keep(self, connection: _Connection) -> None:
         with self._guard:
@@ -116,6 +115,8 @@ class _Attempt:
                 raise OutcomeUnknown(f"{url}: {reason}{_MAYBE_APPLIED}") from error
             self.found_closed = self._reused and not isinstance(error, socket.timeout)
             raise Unavailable(reason) from error
+        if answer.status < 300 or answer.is_stored_result:
+            return answer
         # A proxy also answers 502, 503 or 504 if the member failed after it had received the request.
         outcome = answer.problem.get("outcome", "unknown" if answer.status >= 500 else "none")
         if request.is_write and outcome != "none":

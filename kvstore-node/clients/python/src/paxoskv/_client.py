@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+import functools
 import math
 import os
 import ssl
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
 from typing import Any, Callable
 
-from ._answer import _condition_failed
+from ._answer import _Answer, _condition_failed
 from ._arguments import (
     Duration,
     Point,
@@ -27,11 +27,13 @@ from ._arguments import (
     _timeout_of,
     _ttl_of,
 )
+from ._blocks import _AsyncExit, _Block
 from ._copy import PrefixCopy
 from ._deadline import _Deadline
 from ._endpoint import DEFAULT_ENDPOINT, _endpoints_of
 from ._environment import _arguments_of
-from ._follower import _Follower, _Following
+from ._follower import _Changes
+from ._forks import _FORKS
 from ._keeper import _RELEASE_SECONDS, _grant, _Keeper
 from ._lease import RenewedLease
 from ._lock import Lock, _hold
@@ -50,7 +52,8 @@ from ._model import (
     _version_of_json,
 )
 from ._request import _post, _Request
-from ._threads import _aside
+from ._sessions import _Sessions
+from ._threads import _aside, _Signal
 from ._token_routes import _TokenRoutes
 from ._transport import _Transport
 from ._txn import Compare, Delete, Get, Put, TxnResult, _txn_part, _txn_result_of_json
@@ -64,7 +67,7 @@ _MAX_SEARCH_PAGE_SIZE = 1000
 _MAX_SEARCH_BYTES = 256
 
 
-class Client(_TokenRoutes, _Undo):
+class Client(_TokenRoutes, _Undo, _AsyncExit):
     """A client of a cluster."""
 
     def __init__(
@@ -77,6 +80,7 @@ class Client(_TokenRoutes, _Undo):
         password: str = "",
         token: str | Callable[[], str] | None = None,
         idle_connections: int = 8,
+        exactly_once: bool = False,
         url: str | None = None,
     ) -> None:
         """Creates a client. It connects when the first request is sent.
@@ -86,6 +90,9 @@ class Client(_TokenRoutes, _Undo):
         scheme. `user` and `password`, or a `token`, log in to clusters with authentication. `token` can be a
         function, which each request calls to get the current one. Between requests, up to
         `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
+
+        With `exactly_once`, the client retries `put`, `delete`, `delete_range` and `txn` until its timeout, and the
+        cluster applies each of them once.
         """
         if url is not None and endpoints != DEFAULT_ENDPOINT:
             raise TypeError("endpoints and url exclude each other")
@@ -94,6 +101,7 @@ class Client(_TokenRoutes, _Undo):
         nodes = _endpoints_of(endpoints if url is None else [url], tls=ssl_context is not None)
         login = _Login(user, password, token, nodes)
         self._transport = _Transport(nodes, _timeout_of(timeout), ssl_context, login, idle_connections)
+        self._sessions = _Sessions(self._transport) if exactly_once else None
 
     @classmethod
     def from_env(cls, **arguments: Any) -> Client:
@@ -111,7 +119,12 @@ class Client(_TokenRoutes, _Undo):
         return [endpoint.url for endpoint in self._transport.endpoints]
 
     def close(self) -> None:
-        """Closes the idle connections. A later request opens a new one. Watches and locks continue: see `shutdown`."""
+        """Closes the idle connections and the client session. A later request opens new ones.
+
+        Watches and locks continue: see `shutdown`.
+        """
+        if self._sessions is not None:
+            self._sessions.close()
         self._transport.close()
 
     def shutdown(self) -> None:
@@ -119,9 +132,12 @@ class Client(_TokenRoutes, _Undo):
 
         Owners learn of their loss first. Their actions of `on_loss` have up to 2 seconds before the release.
         """
+        _FORKS.notice()
         deadline = _Deadline(self._transport.within(_RELEASE_SECONDS))
         for done in [_aside("shutdown", action) for action in self._transport.at_shutdown]:
             done.wait(deadline.left())
+        if self._sessions is not None:
+            _aside("shutdown", self._sessions.close).wait(deadline.left())
         self.close()
 
     def __enter__(self) -> Client:
@@ -132,6 +148,12 @@ class Client(_TokenRoutes, _Undo):
 
     def __repr__(self) -> str:
         return f"Client({self.endpoints!r})"
+
+    def _change(self, request: _Request) -> _Answer:
+        """Sends a request that may change keys."""
+        if self._sessions is not None and request.is_write:
+            return self._sessions.send(request)
+        return self._transport.send(request)
 
     # --- one key
 
@@ -168,14 +190,14 @@ class Client(_TokenRoutes, _Undo):
             raise ValueError("if_absent and if_revision exclude each other")
         headers = {"If-None-Match": "*"} if if_absent else _if_match(if_revision)
         query = _query(lease=None if lease is None else _lease_id(lease), ttl=None if ttl is None else _ttl_of(ttl))
-        answer = self._transport.send(_Request("PUT", f"/api/v1/kv/{_quoted(key)}{query}", _bytes(value), headers))
+        answer = self._change(_Request("PUT", f"/api/v1/kv/{_quoted(key)}{query}", _bytes(value), headers))
         if answer.code == "precondition_failed":
             raise _condition_failed(answer, _bytes(key), if_revision)
         return answer.revision()
 
     def delete(self, key: Text, *, if_revision: int | None = None) -> bool:
         """Deletes a key. Returns False if it does not exist. For `if_revision`, see `put`."""
-        answer = self._transport.send(_Request("DELETE", f"/api/v1/kv/{_quoted(key)}", None, _if_match(if_revision)))
+        answer = self._change(_Request("DELETE", f"/api/v1/kv/{_quoted(key)}", None, _if_match(if_revision)))
         if answer.code == "precondition_failed":
             raise _condition_failed(answer, _bytes(key), if_revision)
         if answer.code == "key_not_found":
@@ -289,7 +311,7 @@ class Client(_TokenRoutes, _Undo):
         given = _range(prefix, start, end)
         if "prefix" not in given and len(given) < 2:
             raise ValueError("delete_range requires a prefix, or start and end")
-        return int(self._transport.send(_Request("DELETE", "/api/v1/kv" + _query(**given))).json()["deleted"])
+        return int(self._change(_Request("DELETE", "/api/v1/kv" + _query(**given))).json()["deleted"])
 
     # --- transactions and changes
 
@@ -309,7 +331,7 @@ class Client(_TokenRoutes, _Undo):
             "failure": _txn_part("failure", failure, Put, Delete, Get),
         }
         read_only = all("get" in operation for operation in body["success"] + body["failure"])
-        return _txn_result_of_json(self._transport.send(_post("/api/v1/txn", body, repeatable=read_only)).json())
+        return _txn_result_of_json(self._change(_post("/api/v1/txn", body, repeatable=read_only)).json())
 
     def watch(
         self, key: Text | None = None, *, prefix: Text | None = None, from_revision: int | None = None
@@ -327,9 +349,7 @@ class Client(_TokenRoutes, _Undo):
             prefix=None if prefix is None else _bytes(prefix),
             from_revision=from_revision,
         )
-        state = _Following()
-        follower = _Follower(self._transport, state, query, _bytes(key or prefix or ""))
-        return Watch(self._transport, state, follower.revisions())
+        return Watch(self._transport, _Changes(self._transport, query, _bytes(key or prefix or "")))
 
     def copy(self, prefix: Text, *, on_change: Callable[[list[Change]], object] | None = None) -> PrefixCopy:
         """Lists the keys with a prefix, and keeps this copy current until it is closed.
@@ -342,7 +362,7 @@ class Client(_TokenRoutes, _Undo):
     # --- leases and locks
 
     def lease(self, ttl: Duration = 30) -> RenewedLease:
-        """Creates a lease, and renews it until it is closed."""
+        """Creates a lease, and renews it until it is closed or lost."""
         seconds = _ttl_of(ttl)
         lease, requested = _grant(self._transport, seconds, math.inf)
         return RenewedLease(_Keeper(self._transport, lease, seconds, requested))
@@ -373,27 +393,27 @@ class Client(_TokenRoutes, _Undo):
         """Returns the ids of all leases."""
         return [int(lease, 16) for lease in self._transport.get("/api/v1/leases")["leases"]]
 
-    @contextmanager
-    def lock(
-        self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None, value: str = ""
-    ) -> Iterator[Lock]:
-        """Holds a lock while the `with` block runs. Raises `LockTimeout` if another client holds it for `timeout`.
+    def lock(self, name: Text, *, ttl: Duration = 30, timeout: Duration | None = None, value: str = "") -> _Block[Lock]:
+        """Holds a lock during `with` or `async with`. Raises `LockTimeout` if another client holds it for `timeout`.
 
         If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second,
         and the call ends at most 3 seconds after the timeout. Observers see the `value`.
         """
-        patience = math.inf if timeout is None else _seconds("timeout", timeout)
-        if not isinstance(value, str):
-            raise TypeError(f"the value of a lock is str, not {type(value).__name__}")
-        yield from _hold(self, name, value, _ttl_of(ttl), patience)
+
+        def steps(canceled: _Signal) -> Iterator[Lock]:
+            patience = math.inf if timeout is None else _seconds("timeout", timeout)
+            if not isinstance(value, str):
+                raise TypeError(f"the value of a lock is str, not {type(value).__name__}")
+            yield from _hold(self, name, value, _ttl_of(ttl), patience, canceled)
+
+        return _Block(steps)
 
     def observe(self, name: Text) -> Watch[Entry | None]:
         """Returns the owner of a lock, which is the leader of an election, and then each next one. None means nobody.
 
         The `text` of the entry is the owner's value, and its `create_revision` the fencing token.
         """
-        state = _Following()
-        return Watch(self._transport, state, _leaders(self._transport, state, _bytes(name)))
+        return Watch(self._transport, functools.partial(_leaders, self._transport, _bytes(name)))
 
     # --- the cluster
 

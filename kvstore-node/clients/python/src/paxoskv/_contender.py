@@ -38,7 +38,6 @@ class _Contender:
 
     def acquire(self) -> tuple[bytes, int]:
         """Returns the key and its revision. Gives up after failures for both the TTL and the client's timeout."""
-        self._keeper.waiting = True
         outage: _Deadline | None = None
         while True:
             wait = 0 if outage else math.ceil(min(LOCK_WAIT, self._patience.left()))

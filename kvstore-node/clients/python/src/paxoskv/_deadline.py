@@ -5,6 +5,7 @@ from __future__ import annotations
 import http.client
 import io
 import math
+import os
 import socket
 import time
 from contextlib import suppress
@@ -19,7 +20,8 @@ _PART_BYTES = 16 << 10
 
 class _Deadline:
     def __init__(self, seconds: float | None) -> None:
-        """None means no limit."""
+        """None means no limit. In a forked child, the time is over."""
+        self._process = os.getpid()
         self._seconds = math.inf if seconds is None else seconds
         self.restart()
 
@@ -27,6 +29,8 @@ class _Deadline:
         self._end = time.monotonic() + self._seconds
 
     def left(self) -> float:
+        if self._process != os.getpid():
+            return 0.0
         return min(max(0.0, self._end - time.monotonic()), _LONGEST_WAIT)
 
     def socket_timeout(self) -> float:
@@ -44,8 +48,8 @@ class _Input(io.RawIOBase):
         self._missing = _PART_BYTES
         self.deadline = deadline
         self.received = -math.inf
-        self.idle = False
-        """Whether the last wait has ended without bytes."""
+        self.waited = 0.0
+        """The seconds for which the reader has waited in vain since the last bytes."""
         self.meanwhile: Callable[[], float] = lambda: math.inf
         """Runs before each wait for bytes, and returns the seconds after which it must run again."""
 
@@ -54,20 +58,21 @@ class _Input(io.RawIOBase):
 
     def readinto(self, buffer: Any) -> int:
         while True:
-            self._link.settimeout(min(max(self.meanwhile(), 0.001), self.deadline.socket_timeout()))
+            wait = min(max(self.meanwhile(), 0.001), self.deadline.socket_timeout())
+            self._link.settimeout(wait)
             try:
                 count = self._link.recv_into(buffer)
             except socket.timeout as error:
                 if error.errno is not None:  # TCP has given up
                     raise
-                self.idle = True
+                self.waited += wait
             else:
                 self._count(count)
                 return count
 
     def _count(self, received: int) -> None:
         self.received = time.monotonic()
-        self.idle = False
+        self.waited = 0.0
         self._missing -= received
         if self._missing <= 0:
             self._missing = _PART_BYTES
@@ -81,8 +86,10 @@ class _Input(io.RawIOBase):
 
     def interrupt(self) -> None:
         """Wakes the thread that reads. The method of a TLS socket would take its session away from that thread."""
-        with suppress(OSError):  # it is closed already
-            socket.socket.shutdown(self._link, socket.SHUT_RDWR)
+        link = self._link
+        with suppress(OSError), socket.fromfd(link.fileno(), link.family, socket.SOCK_STREAM) as duplicate:
+            if link.fileno() >= 0:  # after a close, the descriptor may have been that of another socket
+                duplicate.shutdown(socket.SHUT_RDWR)
 
     def close(self) -> None:
         self.meanwhile = lambda: math.inf  # a cycle of references would keep a dropped client connected

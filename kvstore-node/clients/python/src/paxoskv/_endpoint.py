@@ -12,6 +12,7 @@ from typing import Any, Callable
 from weakref import WeakKeyDictionary
 
 from ._deadline import _Deadline
+from ._forks import _FORKS
 
 DEFAULT_ENDPOINT = "http://localhost:4000"
 DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
@@ -101,6 +102,7 @@ class _Endpoint:
         except BaseException:
             connection.close()
             raise
+        _FORKS.add_socket(connection.sock)
         return connection
 
     def explain(self, error: Exception) -> str:

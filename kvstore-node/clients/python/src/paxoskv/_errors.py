@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 
 class KVError(Exception):
     """A request failed. `status` is the HTTP status and `code` names the problem; both are None without a response."""
@@ -42,3 +44,31 @@ class OutcomeUnknown(KVError):
 
 class _Unanswered(Unavailable, OutcomeUnknown):
     """A request that is safe to repeat may have been executed. Programs catch this under either name."""
+
+
+# The errors for some HTTP statuses. Another member may be able to serve a request that was `Unavailable`.
+_ERRORS: dict[int, type[KVError]] = {
+    410: Compacted,
+    412: ConditionFailed,
+    429: Unavailable,
+    502: Unavailable,
+    503: Unavailable,
+    504: Unavailable,
+}
+
+# For these problems, a node gives advice about HTTP headers and parameters, which callers of this client cannot follow.
+_ADVICE = {
+    "login_required": "the cluster requires a login; give Client a user and password, a token, or an ssl_context"
+    " with a client certificate",
+    "timed_out": "the read timed out; retry it, or read with stale=True",
+    "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
+}
+
+
+def _detail_of(problem: dict[str, Any]) -> str:
+    detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
+    if problem.get("code") == "compacted":
+        finding, stop, reach = detail.partition(". ")
+        advice = "; read a newer revision, or call snapshot() and watch from the next one"
+        return finding.partition(";")[0] + advice + stop + reach
+    return _ADVICE.get(str(problem.get("code")), detail)

@@ -7,9 +7,8 @@ import json
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from ._answer import _ERRORS, _detail_of
 from ._deadline import _Input
-from ._errors import KVError, Unavailable
+from ._errors import _ERRORS, KVError, Unavailable, _detail_of
 
 
 @dataclass
@@ -29,10 +28,10 @@ class _Stream:
         first = next(self._events, None)
         if first is None:
             raise Unavailable("the watch ended before its first event")
-        self._first = first
+        self.first = first
 
     def __iter__(self) -> Iterator[_Event]:
-        yield self._first
+        yield self.first
         try:
             yield from self._events
         except (OSError, http.client.HTTPException) as error:

@@ -13,7 +13,7 @@ from typing import Any
 from ._answer import _Answer
 from ._arguments import _query
 from ._deadline import _Deadline, _Input
-from ._errors import Compacted, Unavailable
+from ._errors import Compacted, KVError, Unavailable
 from ._model import Change, _entry_of_json, _field, _time_of_json
 from ._pool import _now
 from ._request import _Request
@@ -26,6 +26,9 @@ WATCH_TIMEOUT = 45.0
 
 # How often a member must show that it is still part of a quorum, in seconds.
 _CHECK_INTERVAL = 3.0
+
+# A stream is drained when its reader has waited this long for more, in seconds.
+_DRAINED_SECONDS = 0.5
 
 # A watch is stale unless it is known to have all changes that are older than this, in seconds.
 _STALE_SECONDS = 10.0
@@ -67,6 +70,7 @@ class _Follower:
         """`seen` is a revision that the `cluster` is known to have."""
         self._transport = transport
         self._state = state
+        self._query, self._first_key = query, first_key
         self._watch = _Request("GET", "/api/v1/watch" + query, streams=True, stop=state.stop)
         key = first_key or b"\0"
         count = "/api/v1/kv" + _query(start=key, end=key + b"\0", count_only=True)
@@ -77,15 +81,27 @@ class _Follower:
         self._check = _Deadline(None)
         self._goal: tuple[int, float] | None = None
         """A revision that the stream may not have reached yet, and a time at which the cluster had no newer one."""
+        self._drained = 0
+        """The newest revision that was known when the stream was last found empty."""
+        self._lag: KVError | None = None
+        self._failed_check: KVError | None = None
+
+    def successor(self, state: _Following, received: int) -> _Follower:
+        """Returns a follower at the same position, whose reader has `received` the changes up to this revision."""
+        other = _Follower(self._transport, state, self._query, self._first_key, self._seen, self._cluster)
+        other._last = self._last and str(max(int(self._last), received))
+        return other
 
     def revisions(self) -> Generator[list[Change], None, None]:
         """Yields an empty list when the watch has started, and then the changes of each revision."""
-        answer: _Answer | None = self._open(self._watch)
+        answer = self._reopen(0) if self._last else self._open(self._watch)
         starting = True
         while answer is not None and answer.stream is not None:
             with closing(answer.stream):
                 if starting:
                     starting = False
+                    if answer.stream.first.kind == "progress":
+                        self._last = answer.stream.first.id
                     yield []
                 try:
                     yield from self._read(answer)
@@ -95,12 +111,13 @@ class _Follower:
                     self._state.fail(error)
             if not self._state.stop.is_set():
                 self._transport.routes.avoid(answer.target)
-            answer = self._reopen()
+            answer = self._reopen(RETRY_PAUSE)
 
-    def _reopen(self) -> _Answer | None:
+    def _reopen(self, pause: float) -> _Answer | None:
         request = replace(self._watch, headers={"Last-Event-ID": self._last}, timeout=_STALE_SECONDS)
         token = _Deadline(_TOKEN_SECONDS)
-        while not self._state.stop.wait(RETRY_PAUSE):
+        while not self._state.stop.wait(pause):
+            pause = RETRY_PAUSE
             try:
                 return self._open(request)
             except Exception as error:
@@ -146,11 +163,10 @@ class _Follower:
         source.deadline = _Deadline(None)
         source.meanwhile = lambda: self._meanwhile(answer.target, source)
         self._check = _Deadline(_CHECK_INTERVAL / 3)
-        self._goal = None
-        expected = 0
+        self._goal = self._lag = self._failed_check = None
+        self._drained = expected = 0
         with self._state.stop.calls(source.interrupt):
             for event in answer.stream:
-                self._last = event.id or self._last
                 if event.kind == "message":
                     revision = json.loads(event.data)
                     self._seen = max(self._seen, int(revision["revision"]))
@@ -159,10 +175,11 @@ class _Follower:
                     source.received = time.monotonic()  # the time that the caller took is no silence of the member
                 elif event.kind == "progress" and event.id:
                     # Behind a load balancer, other members answer the checks.
-                    if int(event.id) < expected:
-                        raise Unavailable(f"the member is lagging: it has revision {event.id} of {expected}")
-                    expected = self._seen
+                    lag = Unavailable(f"the member is lagging: it has revision {event.id} of {expected}")
+                    self._lag = lag if int(event.id) < expected else None
+                    expected = self._drained  # a newer revision may be younger than the next event in the buffer
                     source.received = time.monotonic()
+                self._last = event.id or self._last
         raise Unavailable(f"{answer.endpoint.url} ended the watch")
 
     def _reached(self, revision: int) -> None:
@@ -171,16 +188,26 @@ class _Follower:
             self._goal = None
 
     def _meanwhile(self, member: _Target, source: _Input) -> float:
-        if source.idle:  # the other revisions have changed other keys
-            self._reached(self._seen)
-        if not self._check.left():
-            silence, asked = time.monotonic() - source.received, _now()
+        """Leaves a member only when its stream is drained, because no other one may still have those changes."""
+        silence = time.monotonic() - source.received
+        if source.waited >= _DRAINED_SECONDS:
+            if fault := self._failed_check or self._lag:
+                raise fault
             if silence > WATCH_TIMEOUT:
                 raise Unavailable(f"{member.route.endpoint.url} has sent nothing for {WATCH_TIMEOUT:g} seconds")
-            if self._is_current(member) and silence < WATCH_TIMEOUT * 2 / 3:
-                self._goal = self._goal or (self._seen, asked)
+            self._drained = self._seen
+            self._reached(self._seen)  # the other revisions have changed other keys
+        if not self._check.left():
+            asked, self._failed_check = _now(), None
+            try:
+                if self._is_current(member) and silence < WATCH_TIMEOUT * 2 / 3:
+                    self._goal = self._goal or (self._seen, asked)
+            except KVError as error:
+                self._failed_check = error
             self._check = _Deadline(_CHECK_INTERVAL)
-        return _CHECK_INTERVAL / 6 if self._goal else self._check.left()
+        if self._failed_check or self._lag:
+            return _DRAINED_SECONDS - source.waited
+        return _DRAINED_SECONDS if self._goal else self._check.left()
 
     def _is_current(self, member: _Target) -> bool:
         """A member that hangs keeps its streams open, but fails a linearizable read. Raises to leave the member."""
@@ -200,6 +227,17 @@ class _Follower:
             raise _other_cluster(f"has seen revision {self._seen}, but reached a cluster with revision {revision}")
         self._seen = revision
         return True
+
+
+class _Changes:
+    """The source of a `Watch` of changes."""
+
+    def __init__(self, transport: _Transport, query: str, first_key: bytes) -> None:
+        self._follower = _Follower(transport, _Following(), query, first_key)
+
+    def __call__(self, state: _Following, last: list[Change]) -> Generator[list[Change], None, None]:
+        self._follower = self._follower.successor(state, last[0].revision if last else 0)
+        return self._follower.revisions()
 
 
 def _other_cluster(finding: str) -> Compacted:

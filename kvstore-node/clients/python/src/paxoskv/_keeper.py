@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import math
-import os
+import mmap
 import threading
 from dataclasses import replace
-from typing import Callable
+from typing import Any, Callable
 
 from ._answer import _Answer
 from ._arguments import _lease_id
 from ._deadline import _Deadline
 from ._errors import KVError, LeaseLost, Unavailable
+from ._forks import _FORKS
 from ._pool import _now
 from ._request import _post, _Request
 from ._threads import _LOG, _Signal, _spawn
@@ -54,46 +55,60 @@ def _insist(transport: _Transport, request: _Request) -> _Answer:
                 raise
 
 
-def _grant(transport: _Transport, ttl: int, timeout: float) -> tuple[int, float]:
+def _grant(transport: _Transport, ttl: int, timeout: float, canceled: _Signal | None = None) -> tuple[int, float]:
     """Returns a new lease, and a time before its start. A lease whose response is not used expires without keys."""
     stop = _Signal()
     request = _for_lease(_post("/api/v1/leases", {"ttl": str(ttl)}), ttl, transport.within(timeout))
     transport.at_shutdown.add(stop.set)
     try:
-        answer = _insist(transport, replace(request, doubt=None, urgent=False, stop=stop))
+        with (canceled or _Signal()).calls(stop.set):
+            answer = _insist(transport, replace(request, doubt=None, urgent=False, stop=stop))
     finally:
         transport.at_shutdown.discard(stop.set)
     return int(answer.json()["id"], 16), answer.sent
 
 
 class _Keeper:
-    """A loss is final. The renewals still continue, to protect an owner who has not stopped yet if they can."""
+    """A loss is final and ends the renewals, so the lease expires even if its owner never releases it.
 
-    def __init__(self, transport: _Transport, lease: int, ttl: int, requested: float) -> None:
+    A forked child neither renews nor releases the lease. It sees in shared memory whether its parent holds it.
+    """
+
+    def __init__(self, transport: _Transport, lease: int, ttl: int, requested: float, waiting: bool = False) -> None:
         self.transport = transport
         self.lease = lease
         self.ttl = max(ttl, _SHORTEST_TTL)
         self.loss: LeaseLost | None = None
-        self.ended = _Signal()
-        self.waiting = False
+        self.ended = ended = _Signal()
+        self.waiting = waiting
         """A contender relies on nothing yet, so only the cluster decides whether its lease has expired."""
-        self._stopped = _Signal()
-        self._renewed = requested
+        self._renewed: Any = memoryview(mmap.mmap(-1, 8)).cast("d")
+        self._renewed[0] = requested
         self._failure: Exception | None = None
         self._guard = threading.RLock()
         self._listeners: list[threading.Thread] = []
         self._released = False
-        self._process = os.getpid()
+        self._inherited = False
         transport.at_shutdown.add(self._shut_down)
-        _spawn("lease", self._keep)
+        _FORKS.add_heir(self)
+        _spawn("lease", lambda: self._keep(ended))
+
+    def _after_fork(self) -> None:
+        self._inherited = True
+        self._guard = threading.RLock()
+        self.ended = self.ended.for_child()
 
     def left(self) -> float:
-        return self._renewed + self.ttl * _TRUSTED_SHARE - _now()
+        return float(self._renewed[0]) + self.ttl * _TRUSTED_SHARE - _now()
 
     def is_held(self) -> bool:
         """Reads the clock, so it is right also after a pause of the process."""
+        _FORKS.notice()
         if not self.waiting and self.left() <= 0:
-            self.lose("no member has renewed it in time", self._failure)
+            if self._inherited:
+                self.lose("the parent process no longer holds it")
+            else:
+                self.lose("no member has renewed it in time", self._failure)
         return not self.ended.is_set()
 
     def lose(self, reason: str, cause: Exception | None = None) -> None:
@@ -102,7 +117,13 @@ class _Keeper:
                 problem = (cause.status, cause.code) if isinstance(cause, KVError) else (None, None)
                 self.loss = LeaseLost(f"lease {_lease_id(self.lease)} is lost: {reason}", *problem)
                 self.loss.__cause__ = cause
-                self.ended.set()
+                self._end()
+
+    def _end(self) -> None:
+        shared, self._renewed = self._renewed, [self._renewed[0]]  # frees the mapping
+        if not self._inherited:
+            shared[0] = -math.inf
+        self.ended.set()
 
     def require(self) -> None:
         if not self.is_held():
@@ -117,28 +138,31 @@ class _Keeper:
         return not self.is_held()
 
     def on_loss(self, action: Callable[[], object]) -> None:
+        _FORKS.notice()
+        ended = self.ended
+
         def listen() -> None:
             self.wait()
             try:
-                if self.loss is not None:
+                if self.loss is not None and ended is self.ended:  # not in a forked child
                     action()
             except Exception:
                 _LOG.exception("an action of on_loss failed")
 
         self._listeners.append(_spawn("loss", listen))
 
-    def _keep(self) -> None:
-        pause = self._renewed + self.ttl / 5 - _now()
-        while not self._stopped.wait(pause):
+    def _keep(self, ended: _Signal) -> None:
+        pause = self._renewed[0] + self.ttl / 5 - _now()
+        while not ended.wait(pause) and self.is_held():
             try:
-                self.renew()
-                pause = self._renewed + self.ttl / 5 - _now()
+                self.renew(30 if self.waiting else min(30, self.left()))
+                pause = self._renewed[0] + self.ttl / 5 - _now()
             except Exception as error:  # the function for the token may raise anything
                 self._failure = error
                 pause = min(self.ttl / 20, RETRY_PAUSE)
 
     def renew(self, timeout: float = 30) -> None:
-        request = _Request("POST", f"/api/v1/leases/{_lease_id(self.lease)}/keepalive", stop=self._stopped)
+        request = _Request("POST", f"/api/v1/leases/{_lease_id(self.lease)}/keepalive", stop=self.ended)
         answer = self.transport.send(_for_lease(request, self.ttl, min(self.ttl, timeout)))
         try:
             if int(answer.json().get("ttl", 0)) <= 0:
@@ -146,21 +170,21 @@ class _Keeper:
         except KVError as error:
             if error.code == "lease_not_found":
                 self.lose("it has expired or was revoked", error)
-                self._stopped.set()
             raise
         with self._guard:
-            if self.is_held() or self.loss:  # the check records an expiry that this response must not hide
-                self._renewed, self._failure = max(self._renewed, answer.sent), None
+            if self.is_held():  # the check records an expiry that this response must not hide
+                self._renewed[0], self._failure = max(self._renewed[0], answer.sent), None
 
     def stop(self) -> None:
+        _FORKS.notice()
         self.transport.at_shutdown.discard(self._shut_down)
         with self._guard:
             if self.is_held():
-                self.ended.set()
-        self._stopped.set()
+                self._end()
 
     def release(self, timeout: float = _RELEASE_SECONDS) -> None:
-        if self._released or self._process != os.getpid():
+        _FORKS.notice()
+        if self._released or self._inherited:
             return
         self.stop()
         request = _Request("DELETE", f"/api/v1/leases/{_lease_id(self.lease)}")

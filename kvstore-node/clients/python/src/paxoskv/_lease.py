@@ -6,6 +6,7 @@ import math
 from typing import Callable
 
 from ._arguments import Duration, _seconds
+from ._blocks import _AsyncExit
 from ._errors import LeaseLost
 from ._keeper import _Keeper
 
@@ -32,8 +33,8 @@ class _Held:
         self._keeper.on_loss(action)
 
 
-class RenewedLease(_Held):
-    """A lease that a thread renews until it is closed. `Client.lease` creates it."""
+class RenewedLease(_Held, _AsyncExit):
+    """A lease that a thread renews until it is closed or lost. `Client.lease` creates it."""
 
     @property
     def id(self) -> int:

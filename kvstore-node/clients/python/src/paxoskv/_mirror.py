@@ -19,6 +19,7 @@ _LONGEST_PAUSE = 4.0
 
 @dataclass(frozen=True)
 class _Update:
+    cluster: str
     revision: int
     changes: list[Change]
     listed: bool = False
@@ -32,22 +33,32 @@ class _Update:
 
 
 def _updates(
-    transport: _Transport, state: _Following, prefix: bytes, entries: dict[bytes, Entry], endless: bool
+    transport: _Transport,
+    state: _Following,
+    prefix: bytes,
+    entries: dict[bytes, Entry],
+    endless: bool,
+    started: bool = False,
+    position: tuple[str, int] | None = None,
 ) -> Generator[_Update, None, None]:
-    """Yields what the caller must apply to `entries`. If it is `endless`, it raises only before the first update."""
-    started = False
+    """Yields what the caller must apply to `entries`. If it is `endless`, it raises only before it has `started`.
+
+    A `position` is the cluster and the revision of the entries, and saves the first list.
+    """
     pause = 0.0
     while not state.stop.wait(pause):
         try:
-            cluster, revision, listed = _list_prefix(transport, state, prefix)
+            cluster, revision, listed = (*position, None) if position else _list_prefix(transport, state, prefix)
+            position = None
             query = _query(prefix=prefix, from_revision=revision + 1)
             with closing(_Follower(transport, state, query, prefix, revision, cluster).revisions()) as revisions:
                 next(revisions)
                 started, pause = True, 0.0
-                yield _replacement(entries, revision, listed)
+                if listed is not None:
+                    yield _Update(cluster, revision, _replacement(entries, revision, listed), listed=True)
                 del listed
                 for changes in filter(None, revisions):
-                    yield _Update(changes[0].revision, changes)
+                    yield _Update(cluster, changes[0].revision, changes)
         except Exception as error:
             if not started or not (endless or isinstance(error, (Compacted, Unavailable))):
                 raise
@@ -69,23 +80,26 @@ def _list_prefix(transport: _Transport, state: _Following, prefix: bytes) -> tup
             return *origin, entries
 
 
-def _replacement(old: dict[bytes, Entry], revision: int, new: dict[bytes, Entry]) -> _Update:
+def _replacement(old: dict[bytes, Entry], revision: int, new: dict[bytes, Entry]) -> list[Change]:
     keys = sorted(key for key in old.keys() | new.keys() if old.get(key) != new.get(key))
-    changes = [Change(revision, key, new.get(key), ends_revision=key == keys[-1]) for key in keys]
-    return _Update(revision, changes, listed=True)
+    return [Change(revision, key, new.get(key), ends_revision=key == keys[-1]) for key in keys]
 
 
-def _leaders(transport: _Transport, state: _Following, name: bytes) -> Generator[list[Entry | None], None, None]:
+def _leaders(
+    transport: _Transport, name: bytes, state: _Following, last: list[Entry | None]
+) -> Generator[list[Entry | None], None, None]:
     """Yields the oldest key below a name when it or its value changes. Repeated requests rewrite it unchanged."""
     contenders: dict[bytes, Entry] = {}
-    known: object = ()
-    with closing(_updates(transport, state, name + b"/", contenders, endless=False)) as updates:
+    with closing(_updates(transport, state, name + b"/", contenders, endless=False, started=bool(last))) as updates:
         for update in updates:
             update.apply(contenders)
             if update.listed:
                 state.confirm()
             leader = min(contenders.values(), key=lambda each: (each.create_revision, each.raw_key), default=None)
-            identity = leader and (leader.raw_key, leader.create_revision, leader.value)
-            if identity != known:
-                known = identity
+            if not last or _identity(leader) != _identity(last[0]):
+                last = [leader]
                 yield [leader]
+
+
+def _identity(leader: Entry | None) -> object:
+    return leader and (leader.raw_key, leader.create_revision, leader.value)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import select
 import time
 import weakref
@@ -11,6 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from ._endpoint import _Link
+from ._forks import _FORKS
 
 # A server or proxy may close an idle connection just when a request is sent. A read is then sent again, but the outcome
 # of a write is unknown. Therefore a write takes only a connection that was idle for less than any usual idle timeout.
@@ -30,14 +30,13 @@ def _now() -> float:
 @dataclass
 class _Connection:
     link: _Link
-    process: int
     opened: float
     last_used: float
 
     def is_usable(self, idle_limit: float) -> bool:
         now = _now()
         recent = now - self.last_used < idle_limit and now - self.opened < _CONNECTION_SECONDS
-        return recent and self.process == os.getpid() and not self._has_input()
+        return recent and not self._has_input()
 
     def _has_input(self) -> bool:
         """An idle connection has input if the other side has closed it."""
@@ -58,6 +57,10 @@ class _Pool:
         self._size = size
         self._idle: deque[_Connection] = deque()
         weakref.finalize(self, _close_idle, self._idle, 0)
+        _FORKS.add_heir(self)
+
+    def _after_fork(self) -> None:
+        self.clear()
 
     def __reduce__(self) -> tuple[type[_Pool], tuple[int]]:
         """A pickled or copied client starts without connections."""

@@ -9,15 +9,23 @@ import queue
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import Callable
+from typing import Callable, Generic, TypeVar
 
 from ._deadline import _Deadline
 
 _LOG = logging.getLogger("paxoskv")
 
+_Outcome = TypeVar("_Outcome")
+
 
 def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
-    thread = threading.Thread(target=work, name="paxoskv-" + name, daemon=True)
+    def run() -> None:
+        try:
+            work()
+        finally:
+            threading.current_thread()  # registers a greenlet that has outlived a fork, whose end would print an error
+
+    thread = threading.Thread(target=run, name="paxoskv-" + name, daemon=True)
     thread.start()
     return thread
 
@@ -59,14 +67,24 @@ class _Actions:
 
 
 class _Signal:
-    """An event that can also interrupt other waits. It has no lock, so a handler of a Unix signal may set it."""
+    """An event that can also interrupt other waits. It has no lock, so a handler of a Unix signal may set it.
+
+    In a forked child it counts as set, which ends the work of the parent there.
+    """
 
     def __init__(self) -> None:
         self._set = False
+        self._process = os.getpid()
         self._actions = _Actions()
 
     def is_set(self) -> bool:
-        return self._set
+        return self._set or self._process != os.getpid()
+
+    def for_child(self) -> _Signal:
+        """Returns a signal in the state that this one had before the fork."""
+        signal = _Signal()
+        signal._set = self._set
+        return signal
 
     def set(self) -> None:
         self._set = True
@@ -88,7 +106,30 @@ class _Signal:
         deadline = _Deadline(seconds)
         woken: queue.SimpleQueue[None] = queue.SimpleQueue()
         with self.calls(lambda: woken.put(None)):
-            while not self._set and deadline.left():
+            while not self.is_set() and deadline.left():
                 with suppress(queue.Empty):
                     woken.get(timeout=deadline.left())
-        return self._set
+        return self.is_set()
+
+
+class _Task(Generic[_Outcome]):
+    """Work in a thread. Unlike a future, it keeps nothing of a wait that has ended."""
+
+    def __init__(self, name: str, work: Callable[[], _Outcome], endless: bool = False) -> None:
+        """Work that may be `endless` never runs in the calling thread: see `_aside`."""
+        self.done = _Signal()
+        self._error: BaseException | None = None
+        (_spawn if endless else _aside)(name, lambda: self._run(work))
+
+    def _run(self, work: Callable[[], _Outcome]) -> None:
+        try:
+            self._result = work()
+        except BaseException as error:
+            self._error = error
+        self.done.set()
+
+    def result(self) -> _Outcome:
+        self.done.wait()
+        if self._error is not None:
+            raise self._error
+        return self._result

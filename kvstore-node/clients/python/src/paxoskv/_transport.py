@@ -11,6 +11,7 @@ from ._deadline import _Deadline
 from ._endpoint import _Endpoint
 from ._errors import KVError, Unavailable
 from ._failover import _Failover
+from ._forks import _FORKS
 from ._login import _bearer, _Login
 from ._request import _JSON, _Request
 from ._route import _Routes
@@ -54,6 +55,7 @@ class _Transport:
 
     def send(self, request: _Request) -> _Answer:
         """Returns the response of the first member that can serve the request. The response may be an error."""
+        _FORKS.notice()
         deadline = _Deadline(self.timeout if request.timeout is None else request.timeout)
         answer = self._call(request, deadline)
         # The token of a function can expire while a request waits.

@@ -2,91 +2,140 @@
 
 from __future__ import annotations
 
+import functools
 import weakref
 from collections import deque
 from collections.abc import Generator
-from concurrent import futures
 from contextlib import suppress
-from typing import Any, Generic, TypeVar
+from typing import Any, Callable, Generic, TypeVar
 
 from ._arguments import Duration, _seconds
+from ._blocks import _AsyncExit, _until
 from ._deadline import _Deadline
 from ._follower import _Following
-from ._threads import _spawn
+from ._forks import _FORKS
+from ._threads import _Signal, _Task
 from ._transport import _Transport
 
 Result = TypeVar("Result")
 
+# Starts the batches of a watch. After a fork, the list has the last item that was received, if there is one.
+_Source = Callable[[_Following, list[Result]], Generator[list[Result], None, None]]
 
-class Watch(Generator[Result, None, None], Generic[Result]):
-    """The result of `Client.watch` and `Client.observe`. One thread at a time reads it, and any thread may close it.
 
-    It receives, reconnects and checks its member only while it is read.
+class _Reader(Generic[Result]):
+    """Receives the items of a watch. It does not refer to the `Watch`, so one that is dropped still ends."""
+
+    def __init__(self, transport: _Transport, start: _Source[Result]) -> None:
+        self.items: deque[Result] = deque()
+        self._transport = transport
+        self._start = start
+        self._last: list[Result] = []
+        self._closed = False
+        self._begin()
+        _FORKS.add_heir(self)
+
+    def _begin(self) -> None:
+        self.state = _Following()
+        self.source = self._start(self.state, self._last)
+        self._reading: _Task[list[Result]] | None = None
+        self._transport.at_shutdown.add(self.close)
+
+    def _after_fork(self) -> None:
+        if not self._closed:
+            self._begin()
+
+    def read_ahead(self) -> _Signal:
+        """Lets a thread wait for the next batch. After the signal, `receive` does not wait."""
+        read = functools.partial(_next_batch, self.source, self.state)
+        self._reading = self._reading or _Task("watch", read, endless=True)
+        return self._reading.done
+
+    def receive(self) -> None:
+        state, reading, self._reading = self.state, self._reading, None
+        try:
+            if reading:
+                reading.done.wait()
+            if state is self.state:  # a greenlet can wake up in a child
+                batch = reading.result() if reading else _next_batch(self.source, state)
+                self._last = batch[-1:] or self._last
+                self.items += batch
+        except BaseException:
+            if state is self.state:
+                self.close()
+            raise
+
+    def close(self) -> None:
+        self._closed = True
+        self._transport.at_shutdown.discard(self.close)
+        self.state.stop.set()
+        with suppress(ValueError):  # the thread that reads closes the connection
+            self.source.close()
+
+
+class Watch(Generator[Result, None, None], _AsyncExit, Generic[Result]):
+    """The result of `Client.watch` and `Client.observe`, for `for` and `async for`.
+
+    One thread or task at a time reads it, and any may close it. It receives, reconnects and checks its member only
+    while it is read. A canceled read leaves its change for the next one.
     """
 
-    def __init__(self, transport: _Transport, state: _Following, source: Generator[list[Result], None, None]) -> None:
-        self._state = state
-        self._source = source
-        self._reading: futures.Future[list[Result]] | None = None
-
-        def close() -> None:
-            transport.at_shutdown.discard(close)
-            state.stop.set()
-            with suppress(ValueError):  # the thread that reads closes the connection
-                source.close()
-
-        self._close = close
-        self._items: deque[Result] = deque()
-        transport.at_shutdown.add(close)
-        weakref.finalize(self, close)
-        self._receive()
-        state.confirm()
+    def __init__(self, transport: _Transport, start: _Source[Result]) -> None:
+        self._reader = _Reader(transport, start)
+        weakref.finalize(self, self._reader.close)
+        self._reader.receive()
+        self._reader.state.confirm()
 
     def __next__(self) -> Result:
         while not self.closed:
-            if self._items:
-                return self._items.popleft()
-            self._receive()
+            if self._reader.items:
+                return self._reader.items.popleft()
+            self._reader.receive()
         raise StopIteration
+
+    def __aiter__(self) -> Watch[Result]:
+        return self
+
+    async def __anext__(self) -> Result:
+        while not self.closed:
+            if self._reader.items:
+                return self._reader.items.popleft()
+            if (arrived := self._reader.read_ahead()).is_set():
+                self._reader.receive()
+            else:
+                await _until(arrived)
+        raise StopAsyncIteration
 
     def poll(self, timeout: Duration) -> list[Result]:
         """Returns the rest of this revision or all of the next one; nothing after the timeout, or if it is closed."""
-        deadline = _Deadline(_seconds("timeout", timeout))
-        while not self._items and not self.closed:
-            self._reading = self._reading or _read_ahead(self._source, self._state)
-            if futures.wait([self._reading], deadline.left()).done:
-                self._receive()
-            elif not deadline.left():
+        deadline, reader = _Deadline(_seconds("timeout", timeout)), self._reader
+        while not self.closed and not reader.items:
+            if (arrived := reader.read_ahead()).is_set():
+                reader.receive()
+            elif not arrived.wait(deadline.left()) and not deadline.left():
                 break
-        items, self._items = self._items, deque()
+        items, reader.items = reader.items, deque()
         return [] if self.closed else list(items)
-
-    def _receive(self) -> None:
-        reading, self._reading = self._reading, None
-        try:
-            self._items.extend(reading.result() if reading else _next_batch(self._source, self._state))
-        except BaseException:
-            self.close()
-            raise
 
     @property
     def closed(self) -> bool:
-        return self._state.stop.is_set()
+        _FORKS.notice()
+        return self._reader.state.stop.is_set()
 
     def is_stale(self) -> bool:
         """Whether it may be behind: it has lost its member, or may lack changes that are 10 seconds old."""
-        return self._state.is_stale()
+        return self._reader.state.is_stale()
 
     def close(self) -> None:
-        """Ends the iteration, also in a thread that waits."""
-        self._close()
+        """Ends the iteration, also in a thread or task that waits."""
+        self._reader.close()
 
     def send(self, value: None) -> Result:
         return next(self)
 
     def throw(self, *error: Any) -> Result:
         self.close()
-        return self._source.throw(*error)[0]
+        return self._reader.source.throw(*error)[0]
 
     def __enter__(self) -> Watch[Result]:
         return self
@@ -97,7 +146,8 @@ class Watch(Generator[Result, None, None], Generic[Result]):
 
 def _next_batch(source: Generator[list[Result], None, None], state: _Following) -> list[Result]:
     try:
-        return next(source)
+        batch = next(source)
+        return [] if state.stop.is_set() else batch
     except Exception:
         if state.stop.is_set():
             return []
@@ -106,17 +156,3 @@ def _next_batch(source: Generator[list[Result], None, None], state: _Following) 
         if state.stop.is_set():
             with suppress(ValueError):  # the thread that has stopped it does the same
                 source.close()
-
-
-def _read_ahead(source: Generator[list[Result], None, None], state: _Following) -> futures.Future[list[Result]]:
-    """The thread does not refer to the watch, so a watch that is dropped still ends."""
-    batch: futures.Future[list[Result]] = futures.Future()
-
-    def read() -> None:
-        try:
-            batch.set_result(_next_batch(source, state))
-        except Exception as error:
-            batch.set_exception(error)
-
-    _spawn("watch", read)
-    return batch

@@ -1,0 +1,68 @@
+"""Runs a program that forks and fails over. TEST_PYTHON names an interpreter that has gevent and eventlet."""
+
+from __future__ import annotations
+
+import itertools
+import os
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from contextlib import suppress
+from pathlib import Path
+
+from test_failover import WithMembers
+from test_following import put
+from test_operations import ok
+
+PROGRAM = Path(__file__).resolve().parents[2] / "src/test/resources/clients/forking.py"
+GREEN_PYTHON = os.environ.get("TEST_PYTHON", "")
+
+
+@unittest.skipUnless(hasattr(os, "fork"), "needs fork")
+class RuntimeTest(WithMembers):
+    def test_threads(self) -> None:
+        self.check(sys.executable, "threads")
+
+    @unittest.skipUnless(GREEN_PYTHON, "needs TEST_PYTHON")
+    def test_other_runtimes(self) -> None:
+        for runtime in "no-hook", "gevent", "gevent-after-fork", "eventlet":
+            with self.subTest(runtime):
+                self.setUp()
+                self.check(GREEN_PYTHON, runtime)
+
+    def check(self, python: str, runtime: str) -> None:
+        ids = itertools.count(1)
+        self.node.revision = 9
+        self.all_answer(lambda _, path: re.search("leases|sessions", path) and ok({"id": str(next(ids)), "ttl": 600}))
+        self.members[1].hangs = lambda method, path: path.endswith("/hangs")
+        self.positions: dict = {}
+        command = [python, "-B", PROGRAM, runtime, self.node.url, self.members[1].url]
+        variables = {**os.environ, "PYTHONPATH": str(Path(__file__).resolve().parent), "EVENTLET_NO_GREENDNS": "yes"}
+        with tempfile.TemporaryFile("w+") as errors:
+            with subprocess.Popen(command, env=variables, stderr=errors, start_new_session=True) as process:
+                try:
+                    self.until(lambda: self.feed_streams() or process.poll() is not None)
+                finally:
+                    with suppress(OSError):
+                        os.killpg(process.pid, signal.SIGKILL)
+            errors.seek(0)
+            output = errors.read()
+        self.assertEqual((0, False), (process.returncode, "Traceback" in output), output)
+        self.assertEqual(6, len(self.positions), "each process has three streams, and none of them breaks")
+        self.assertEqual(2, self.node.requests.count("POST /api/v1/sessions"))
+        revoked = [request.rpartition("/")[2] for request in self.node.requests if request.startswith("DELETE")]
+        self.assertEqual([1, 3, 2], list(map(int, revoked)), "the lease, the child's session, and the parent's")
+
+    def feed_streams(self) -> None:
+        while not self.streams.empty():
+            stream = self.streams.get()
+            first = re.search(r"from_revision=(\d+)", stream.path)
+            self.positions[stream] = int(stream.headers["Last-Event-ID"] or (int(first[1]) - 1 if first else 9))
+        for stream, (key, stored) in itertools.product(self.positions, self.node.data.copy().items()):
+            if stored.revision > self.positions[stream] and f"prefix={key.decode()[0]}" in stream.path:
+                self.positions[stream] = stored.revision
+                with suppress(OSError):
+                    stream.emit(stored.revision, put(key.decode()))
