@@ -13,14 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands that {@code paxoskv local --secure} prints. Its ports are fixed, so it needs a network of its own. */
 @Tag("full")
 class SecureClusterIT {
-    /** Runs all printed commands except those that need etcdctl, and then a request without a login. */
+    /** Runs all printed commands, and then a request without a login. */
     private static final String SCRIPT = """
             ip link set lo up
             deploy/local/paxoskv local --secure --detach --data "$1/data" > "$1/hints"
 
             curl() { command curl --silent --show-error --fail "$@"; }
-            sed -n 's/^  //p' "$1/hints" | grep -v etcdctl > "$1/commands"
-            [ "$(wc -l < "$1/commands")" -ge 5 ]
+            sed -n 's/^  //p' "$1/hints" > "$1/commands"
+            [ "$(wc -l < "$1/commands")" = 3 ]
             . "$1/commands"
 
             curl --cacert "$1/data/tls/ca.pem" https://localhost:4000/api/v1/kv/greeting 2>&1 | grep 'error: 401'

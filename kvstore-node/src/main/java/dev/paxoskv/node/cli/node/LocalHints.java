@@ -2,7 +2,6 @@ package dev.paxoskv.node.cli.node;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Examples to try next, as lines to copy. */
@@ -22,27 +21,17 @@ final class LocalHints {
     String text(Path data, boolean detached) {
         String first = url(LocalNode.httpAddress(0));
         String last = url(LocalNode.httpAddress(nodes.getLast().index()));
-        String http = nodes.stream()
-                .map(node -> url(LocalNode.httpAddress(node.index())))
-                .collect(Collectors.joining(","));
-        String grpc = nodes.stream()
-                .map(node -> secured.isEmpty()
-                        ? LocalNode.grpcAddress(node.index())
-                        : url(LocalNode.grpcAddress(node.index())))
-                .collect(Collectors.joining(","));
+        String grpc = secured.isEmpty() ? LocalNode.grpcAddress(0) : url(LocalNode.grpcAddress(0));
         return """
             Console: {first}/ui/
             {count} up; data and logs in {data}
 
             Try{where}:
               curl{secured} -X PUT --data-binary 'hello' {first}/api/v1/kv/greeting
-              curl{secured} {last}/api/v1/kv/greeting
-              curl{secured} '{first}/api/v1/kv?prefix=gr'
-              {paxoskv} --help
-              {paxoskv} status{secured} --endpoints {http}
-              ETCDCTL_API=3 etcdctl{secured} --endpoints {grpc} put color blue
-              ETCDCTL_API=3 etcdctl{secured} --endpoints {grpc} get color
+              {paxoskv} get greeting{secured} --endpoints {last}
+              {paxoskv} status --cluster{secured} --endpoints {first}
 
+            Endpoint for etcd's clients: {grpc}
             API browser: {first}/q/swagger-ui   Metrics: {first}/q/metrics
             {stop}\
             """.replace("{count}", nodes.size() == 1 ? "1 node is" : nodes.size() + " nodes are")
@@ -52,7 +41,6 @@ final class LocalHints {
                 .replace("{secured}", secured)
                 .replace("{first}", first)
                 .replace("{last}", last)
-                .replace("{http}", http)
                 .replace("{grpc}", grpc)
                 .replace("{stop}", detached ? "Stop with: " + stopCommand(data) : "Stop with Ctrl-C.");
     }

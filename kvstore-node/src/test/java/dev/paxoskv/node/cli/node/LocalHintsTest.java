@@ -2,11 +2,17 @@ package dev.paxoskv.node.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class LocalHintsTest {
+    private static final Path README = Path.of("..", "README.md");
+
     private final LocalHints hints =
             new LocalHints(List.of(new LocalNode(0, ProcessHandle.current(), null, Path.of("n1.log"))), null);
 
@@ -28,9 +34,20 @@ class LocalHintsTest {
     }
 
     @Test
-    void theExamplesUseTheRestApi() {
-        assertThat(hints.text(Path.of("data"), false).lines().filter(line -> line.contains("curl ")))
+    void suggestsOnlyTheCommandsOfTheReadme() throws IOException {
+        String readme = Files.readString(README);
+
+        assertThat(hints.text(Path.of("data"), false).lines().filter(line -> line.startsWith("  ")))
+                .map(line -> line.strip().replaceFirst(" --endpoints .*", ""))
                 .hasSize(3)
-                .allMatch(line -> line.contains("/api/v1/kv"));
+                .allMatch(readme::contains);
+    }
+
+    @Test
+    void theBuildEstimatesItsTimeAsTheReadmeDoes() throws IOException {
+        Matcher estimate = Pattern.compile("builds PaxosKV in ([^,.]+)").matcher(Files.readString(README));
+
+        assertThat(estimate.find()).isTrue();
+        assertThat(Path.of("../deploy/local/build")).content().contains("Building PaxosKV (" + estimate.group(1) + ")");
     }
 }
