@@ -20,6 +20,35 @@ sha256() {
 
 fix_times() { find "$work/$1" -exec touch -h -d 2026-01-01T00:00:00Z {} +; }
 
+# replace DIRECTORY FILES PATTERN TEXT: in the files below the directory that match the glob. Both sides are for sed -E.
+replace() {
+  grep -rIlE "--include=$2" "$3" "$1" | while read -r file; do
+    sed -E "s@$3@$4@g" "$file" >"$work/replaced"
+    cat "$work/replaced" >"$file"
+  done
+}
+
+# The sources link runbooks and other pages on the branch main. A release links those of its tag; a snapshot has none.
+if [ "$version" = "$maven_version" ]; then git_ref=v$version; else git_ref=main; fi
+pin_links() { replace "$1" '*' '/(blob|tree)/main/(src-docs|helm|deploy)' "/\\1/$git_ref/\\2"; }
+
+# The pages keep their paths, which other files mention. Their links to code and manifests lead to the repository.
+copy_manual() {
+  cp -R "$root/README.md" "$root/src-docs" "$home"
+  rm -rf "$home/src-docs/.vitepress"
+  replace "$home" '*.md' ']\((\.\./)*((deploy|helm|kvstore-[a-z]+|\.[a-z]+|mvnw|pom\.xml)[/)#])' \
+    "](https://github.com/paxoskv/paxoskv/blob/$git_ref/\\2"
+}
+
+# Without Kubernetes, Prometheus reads only the spec of a PrometheusRule.
+copy_monitoring() {
+  mkdir "$home/monitoring"
+  cp -R "$root/deploy/monitoring/dashboards" "$home/monitoring"
+  for rules in "$root/deploy/monitoring"/*-alerts.yaml; do
+    sed -e '1,/^spec:$/d' -e 's/^  //' "$rules" >"$home/monitoring/${rules##*/}"
+  done
+}
+
 # All tarballs have one layout, so that the same systemd units start them. Each has its own directory, so that one does not
 # unpack over another.
 create_home() {
@@ -27,6 +56,10 @@ create_home() {
   mkdir -p "$home/bin"
   cp -R "$root/deploy/systemd" "$root/kvstore-node/target/licenses"/* "$home" ||
     fail "the license notices are missing; run the step compile"
+  copy_manual
+  copy_monitoring
+  pin_links "$home/monitoring"
+  pin_links "$home/systemd"
 }
 
 copy_program() {
@@ -82,6 +115,7 @@ pack_kubernetes_files() {
       with_repository "$root/helm/$file" >"$work/$file"
     done
     cp "$root/LICENSE" "$work/$chart"
+    pin_links "$work/$chart"
     fix_times "$chart"
     pack "$chart" "$chart-$version.tgz"
   done
@@ -105,6 +139,7 @@ pack_clients() {
   if "$python" -m pip --version >/dev/null 2>&1; then
     # pip leaves files beside the sources.
     cp -R "$root/kvstore-node/clients/python" "$work"
+    pin_links "$work/python"
     "$python" -m pip wheel --quiet --disable-pip-version-check --no-deps --wheel-dir "$out" "$work/python" ||
       fail "pip could not build the Python client; see above"
     [ -r "$out/paxoskv-$version-py3-none-any.whl" ] ||

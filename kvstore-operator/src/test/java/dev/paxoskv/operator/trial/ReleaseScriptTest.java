@@ -4,6 +4,8 @@ import static dev.paxoskv.operator.trial.BuildVersion.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,9 +39,14 @@ class ReleaseScriptTest {
     }
 
     private StubbedCopy copy() throws IOException {
+        return withoutManual().built("src-docs/README.md");
+    }
+
+    private StubbedCopy withoutManual() throws IOException {
         StubbedCopy copy = new StubbedCopy(directory)
                 .with("helm")
                 .with("LICENSE")
+                .with("README.md")
                 .with("kvstore-node/src/main/jib")
                 .withScript("bin/uname", "[ $1 = -m ] && echo x86_64 || echo Linux")
                 .withScript("deploy/images/make-runtime", "mkdir $1")
@@ -144,6 +151,47 @@ class ReleaseScriptTest {
                 .anyMatch(line -> line.endsWith(" paxoskv-" + VERSION + "/systemd/paxoskv.service"));
     }
 
+    @Test
+    void archiveHasManualAndMonitoringWithLinksToItsVersion() throws IOException {
+        Run run = withoutManual().with("src-docs").runFile(SCRIPT, "--steps", "packages");
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(output("sh", "-c", "for file in *gz; do tar -xzf $file; done"))
+                .isEmpty();
+        assertThat(output("grep", "-rIE", "(blob|tree)/main/", ".")).isEmpty();
+        Path home = release().resolve("paxoskv-" + VERSION);
+        assertThat(home.resolve("monitoring/dashboards/paxoskv-cluster.json")).isNotEmptyFile();
+        assertThat(home.resolve("src-docs/.vitepress")).doesNotExist();
+
+        YAMLMapper yaml = new YAMLMapper();
+        JsonNode resource = yaml.readTree(Files.readString(directory.resolve("deploy/monitoring/cluster-alerts.yaml"))
+                .replace("/blob/main/", "/blob/v" + VERSION + "/"));
+        assertThat(yaml.readTree(home.resolve("monitoring/cluster-alerts.yaml").toFile()))
+                .isEqualTo(resource.get("spec"));
+
+        List<String> links = output("grep", "-roP", "--include=*.md", "]\\(\\K[\\w./-]+(?=[#)])", home.toString());
+        assertThat(links)
+                .hasSizeGreaterThan(500)
+                .map(link -> link.split(":", 2))
+                .filteredOn(pageAndTarget ->
+                        Files.notExists(Path.of(pageAndTarget[0]).resolveSibling(pageAndTarget[1])))
+                .isEmpty();
+        assertThat(home.resolve("src-docs/contributing.md"))
+                .content()
+                .contains("](https://github.com/paxoskv/paxoskv/blob/v" + VERSION + "/pom.xml)");
+    }
+
+    @Test
+    void snapshotLinksRunbooksOfMainBecauseItHasNoTag() throws IOException {
+        StubbedCopy copy = copy();
+        setVersion(VERSION + "-SNAPSHOT");
+
+        assertThat(copy.runFile(SCRIPT, "--steps", "bundle").exitCode()).isZero();
+        assertThat(output("sh", "-c", "tar -xzOf *.tar.gz | grep runbook_url"))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("/blob/main/src-docs/"));
+    }
+
     private StubbedCopy withExecutable() throws IOException {
         StubbedCopy copy = copy().built("kvstore-node/target/paxoskv")
                 .built("kvstore-node/target/paxoskv-native-image-source-jar/JAVA-NOTICES.txt");
@@ -166,6 +214,8 @@ class ReleaseScriptTest {
         assertThat(output("sh", "-c", "tar -tvzf *-native-linux-*.tar.gz"))
                 .anyMatch(line -> line.startsWith("-rwxr-xr-x") && line.endsWith(VERSION + "-native/bin/paxoskv"))
                 .anyMatch(line -> line.endsWith("/bin/etcd -> paxoskv"))
+                .anyMatch(line -> line.endsWith("-native/src-docs/README.md"))
+                .anyMatch(line -> line.endsWith("-native/monitoring/cluster-alerts.yaml"))
                 .anyMatch(line -> line.endsWith("-native/LICENSE"))
                 .anyMatch(line -> line.endsWith("-native/LIBRARY-NOTICES.txt"))
                 .anyMatch(line -> line.endsWith("-native/JAVA-NOTICES.txt"))
