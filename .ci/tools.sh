@@ -91,6 +91,7 @@ install_tools_of_full_tier() {
     micromamba create --yes --quiet --prefix "$PWD/target/kubernetes" --channel conda-forge kubernetes-server=1.34.3 ||
     skip "tests with the API server of Kubernetes" kube-apiserver
   install_etcd || skip "tests with etcd and etcdctl" etcd
+  install_node || skip "tests of the manual's site" Node.js
   install_package nft nftables || skip "tests of network faults" nftables
   install_package nginx nginx || skip "tests behind nginx" nginx
   install_package haproxy haproxy || skip "tests behind HAProxy" haproxy

@@ -39,7 +39,7 @@ updates:
       go: {patterns: ["*"]}
 
   - package-ecosystem: npm
-    directories: [/.ci, /kvstore-node/src/bench/clients/node]
+    directories: [/.ci, /kvstore-node/src/bench/clients/node, /src-docs/.vitepress]
     schedule: {interval: monthly}
     groups:
       npm: {patterns: ["*"]}

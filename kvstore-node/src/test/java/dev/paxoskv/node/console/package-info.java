@@ -1,4 +1,4 @@
-/** Uses the web console in headless Chromium, against three node processes. */
+/** Uses headless Chromium on the web console of three node processes, and on the site of the manual. */
 @NullMarked
 package dev.paxoskv.node.console;
 
