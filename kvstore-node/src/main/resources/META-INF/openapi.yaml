@@ -118,6 +118,8 @@ paths:
       description: |
         The body is the value, with any Content-Type. An empty body deletes the key. Every write uses up its token, even
         the deletion of a key that does not exist.
+        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      x-described-parameters: [once]
       parameters:
         - name: token
           in: query
@@ -160,6 +162,8 @@ paths:
       description: |
         The body is the value, with any Content-Type. An empty body deletes the key. Every write uses up its token, even
         the deletion of a key that does not exist.
+        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      x-described-parameters: [once]
       parameters:
         - name: token
           in: query
@@ -271,7 +275,10 @@ paths:
         - Keys
       operationId: putKey
       summary: Write a value
-      description: The body is the value, with any Content-Type. An empty body writes an empty value.
+      description: |
+        The body is the value, with any Content-Type. An empty body writes an empty value.
+        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      x-described-parameters: [once]
       parameters:
         - name: ttl
           in: query
@@ -371,6 +378,9 @@ paths:
         - Keys
       operationId: deleteKey
       summary: Delete a key
+      description: |
+        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      x-described-parameters: [once]
       parameters:
         - name: If-Match
           in: header
@@ -477,7 +487,10 @@ paths:
         - Ranges
       operationId: deleteRange
       summary: Delete a range of keys in one revision
-      description: Requires a prefix, or both start and end.
+      description: |
+        Requires a prefix, or both start and end.
+        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      x-described-parameters: [once]
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - $ref: '#/components/parameters/Start'
@@ -519,6 +532,8 @@ paths:
         If all conditions hold, the operations of `success` run, else those of `failure`. They run in order, in one
         revision. Unknown fields are rejected. Instead of `key`, `prefix`, `start`, `end` and `value`, a field with
         `_base64` at the end of its name takes bytes that are not UTF-8.
+        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      x-described-parameters: [once]
       requestBody:
         required: true
         content:
@@ -938,6 +953,46 @@ paths:
                 id:
                   type: string
                   description: 'The id (default: a random one)'
+      responses:
+        '201':
+          description: The id and the TTL
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/GrantedLease'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/sessions:
+    post:
+      tags:
+        - Leases
+      operationId: openSession
+      summary: Open a client session for exactly-once writes
+      description: |
+        The session lives as long as a new lease with the same id. A put, delete or transaction with the parameter
+        `once=true` and the header `X-KV-Once: SESSION/SEQUENCE/MARK` takes effect once, however often it is sent. The mark is
+        the lowest sequence whose result the client still needs. A response with the header `X-KV-Result` is the final result
+        of the write; any other error concerns only that attempt.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            example:
+              ttl: '60'
+            schema:
+              type: object
+              required:
+                - ttl
+              properties:
+                ttl:
+                  type: string
+                  description: Seconds until the session expires without a renewal, or a duration such as `5m`
+                id:
+                  type: string
+                  description: Must be missing or empty, because the node chooses the id
+                  maxLength: 0
       responses:
         '201':
           description: The id and the TTL

@@ -169,6 +169,7 @@ public final class ChangeLog {
     private static String request(Operation operation) {
         return switch (operation) {
             case Operation.OnBehalf behalf -> request(behalf.operation());
+            case Operation.SessionWrite attempt -> request(attempt.write());
             case Operation.Put _ -> "put";
             case Operation.DeleteRange _ -> "delete";
             case Operation.Txn txn -> request(txn);
@@ -179,6 +180,7 @@ public final class ChangeLog {
             case Operation.Range _,
                     Operation.Compact _,
                     Operation.OpenSession _,
+                    Operation.OpenClientSession _,
                     Operation.QuotaOperation _,
                     Operation.ClassOperation _,
                     Operation.SetFence _,

@@ -24,7 +24,7 @@ import dev.paxoskv.node.statemachine.command.Principal;
 public final class OperationCodec {
 
     /** The newest version of the log's commands that this build writes and reads. */
-    public static final int VERSION = 7;
+    public static final int VERSION = 8;
 
     /** The version of log commands that every node reads. */
     private static final int FIRST_VERSION = 1;
@@ -46,6 +46,9 @@ public final class OperationCodec {
 
     /** The first version with a fence, and with copied users. */
     private static final int FENCE_VERSION = 7;
+
+    /** The first version with client sessions. */
+    private static final int CLIENT_SESSIONS_VERSION = 8;
 
     private OperationCodec() {}
 
@@ -89,6 +92,12 @@ public final class OperationCodec {
                 out.setVersion(FENCE_VERSION).setFollow(FollowCodec.encode(users));
             case FollowOperation.Evidence seen -> out.setVersion(FENCE_VERSION).setFollow(FollowCodec.encode(seen));
             case FollowOperation follow -> out.setVersion(FOLLOW_VERSION).setFollow(FollowCodec.encode(follow));
+            case Operation.OpenClientSession open ->
+                out.setVersion(CLIENT_SESSIONS_VERSION).setOpenClientSession(ClientSessionCodec.encode(open.lease()));
+            case Operation.SessionWrite attempt ->
+                message(attempt.write())
+                        .setVersion(CLIENT_SESSIONS_VERSION)
+                        .setAttempt(ClientSessionCodec.encode(attempt));
             case Operation.OnBehalf(Principal principal, Operation inner) -> {
                 LogCommand.Builder command = message(inner);
                 yield command.setVersion(Math.max(USERS_VERSION, command.getVersion()))
@@ -115,7 +124,8 @@ public final class OperationCodec {
             throw new MalformedException("a log command has no version");
         }
         UnknownFieldCheck.require(in, "log command");
-        Operation operation = operation(in);
+        Operation operation =
+                in.hasAttempt() ? ClientSessionCodec.decode(in.getAttempt(), operation(in)) : operation(in);
         return in.hasPrincipal() ? new Operation.OnBehalf(AuthCodec.decode(in.getPrincipal()), operation) : operation;
     }
 
@@ -128,6 +138,8 @@ public final class OperationCodec {
             case COMPACT -> compact(in.getCompact());
             case TOKEN_WRITE -> tokenWrite(in.getTokenWrite());
             case OPEN_SESSION -> openSession(in.getOpenSession());
+            case OPEN_CLIENT_SESSION ->
+                new Operation.OpenClientSession(ClientSessionCodec.decode(in.getOpenClientSession()));
             case LEASE -> LeaseCodec.decode(in.getLease());
             case AUTH -> AuthCodec.decode(in.getAuth());
             case QUOTA -> quota(in.getQuota());

@@ -6,6 +6,7 @@ import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
@@ -43,6 +44,7 @@ public final class Cost {
     /** The size of the keys and values of an operation. */
     public static long bytes(Operation operation) {
         return switch (operation) {
+            case SessionWrite attempt -> bytes(attempt.write());
             case Put put -> (long) put.key().length + put.value().length;
             case TokenWrite write -> (long) write.key().length + write.value().length;
             case Range range -> (long) range.key().length + range.rangeEnd().length;

@@ -60,6 +60,9 @@ public record Deletion(
     }
 
     private static long count(Reply reply) {
+        if (reply instanceof Reply.StoredReply stored) {
+            return stored.repeated() ? 0 : count(stored.result());
+        }
         long keys = reply instanceof Reply.DeleteReply delete ? delete.deleted() : 0;
         if (reply instanceof Reply.TxnReply txn) {
             for (Reply each : txn.responses()) {
@@ -72,6 +75,8 @@ public record Deletion(
     private static Stream<byte[]> prefixes(Operation operation, Reply reply) {
         return switch (operation) {
             case Operation.OnBehalf behalf -> prefixes(behalf.operation(), reply);
+            case Operation.SessionWrite attempt
+            when reply instanceof Reply.StoredReply stored -> prefixes(attempt.write(), stored.result());
             case Operation.DeleteRange delete
             when count(reply) > 0 -> Stream.of(prefixOf(KeyRange.of(delete.key(), delete.rangeEnd())));
             case Operation.Txn txn

@@ -29,6 +29,7 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -138,7 +139,7 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         if (error != null) {
             return failed(error);
         }
-        if (AddedData.isIn(operation) && !around.space().admitsData()) {
+        if (AddedData.isIn(operation) && !around.space().admitsData() && !hasStoredResult(operation)) {
             return failed(ErrorCode.NO_SPACE);
         }
         byte[] command = OperationCodec.encode(operation);
@@ -150,6 +151,12 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         RequestFuture<Reply> reply = new WriteFuture();
         submit(new CoreInput.Write(command, reply), reply);
         return reply;
+    }
+
+    /** The retry of an executed write adds no data. */
+    private boolean hasStoredResult(Operation command) {
+        SessionWrite attempt = SessionWrite.in(command);
+        return attempt != null && threads.state().leases().sessions().storedBytes(attempt.id()) > 0;
     }
 
     private RequestSize agreed(Configuration latest) {

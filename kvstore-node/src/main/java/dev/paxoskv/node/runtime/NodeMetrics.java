@@ -186,6 +186,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     /** Registers the metrics of the keys, and of the memory for them and the leases. */
     void data(ReplicatedStore store, Supplier<DataMemory> memory) {
         new FollowMetrics(registry, store).register();
+        new SessionMetrics(registry, store).register();
         gauge(() -> store, "paxoskv.keys", "Keys", _ -> ofView(store, ReadView::size));
         gauge(() -> store, "paxoskv.read.views", "Views that readers hold", _ -> ofView(store, ReadView::heldViews));
         gauge(memory, "paxoskv.memory.index.bytes", "Heap for the index of all keys", DataMemory::indexBytes);

@@ -13,8 +13,10 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 
 /**
  * Reads and writes keys, for all protocols. An encoder runs on the thread that reads, because an answer can be large. Folders
@@ -43,10 +46,12 @@ public final class KeyValues {
 
     private final Access access;
     private final Leases leases;
+    private final ClientSessions sessions;
     private final Limits admitted;
     private final boolean admitsLessThanDefault;
 
-    KeyValues(Access access, Leases leases) {
+    KeyValues(Access access, Leases leases, ClientSessions sessions) {
+        this.sessions = sessions;
         this.access = access;
         this.leases = leases;
         RequestSize largest = access.turns().largestRequest();
@@ -56,12 +61,12 @@ public final class KeyValues {
 
     /** Executes a put, a delete or a transaction once, in the order of the log. */
     public CompletableFuture<Reply> write(RequestContext request, TxnOperation operation) {
-        return access.write(request, admit(operation), Reply.class);
+        return sessions.write(request, admit(operation), Reply.class);
     }
 
     /** Writes a key if the token is still the next one. */
     public CompletableFuture<Reply> write(RequestContext request, TokenWrite write) {
-        return access.write(request, admit(write), Reply.class);
+        return sessions.write(request, admit(write), Reply.class);
     }
 
     /** Returns the token with which the next {@link TokenWrite} succeeds. */
@@ -78,57 +83,75 @@ public final class KeyValues {
     public CompletableFuture<Written> put(
             RequestContext request, Put put, long ttl, Precondition precondition, LongConsumer attached) {
         return resolve(request, admit(put).key(), precondition, conditions -> {
-            if (ttl == 0) {
-                attached.accept(put.lease());
-                return putIf(request, put, conditions);
+            LongFunction<TxnOperation> withLease = lease -> {
+                attached.accept(lease);
+                return putIf(
+                        request,
+                        ttl == 0 ? put : new Put(put.key(), put.value(), lease, false, false, false),
+                        conditions);
+            };
+            SessionAttempt attempt = request.attempt();
+            if (attempt != null) {
+                GrantLease grant = ttl == 0 ? null : new GrantLease(attempt.leaseId(), ttl);
+                TxnOperation write = withLease.apply(grant == null ? put.lease() : grant.id());
+                return sessions.write(
+                        request,
+                        attempt,
+                        new SessionWrite(attempt.id(), precondition.digest(put, ttl), grant, write),
+                        Reply.class);
             }
-            return leases.grant(request, 0, ttl).thenCompose(lease -> {
-                attached.accept(lease.id());
-                return putIf(request, new Put(put.key(), put.value(), lease.id(), false, false, false), conditions);
-            });
+            return ttl == 0
+                    ? access.write(request, withLease.apply(put.lease()), Reply.class)
+                    : leases.grant(request, 0, ttl)
+                            .thenCompose(lease -> access.write(request, withLease.apply(lease.id()), Reply.class));
         });
     }
 
     /** Deletes a key if a precondition holds. */
     public CompletableFuture<Written> delete(RequestContext request, byte[] key, Precondition precondition) {
-        return resolve(
-                request,
-                key,
-                precondition,
-                conditions -> writeIf(request, key, conditions, List.of(DeleteRange.of(key))));
+        DeleteRange delete = DeleteRange.of(key);
+        return resolve(request, key, precondition, conditions -> {
+            TxnOperation write = writeIf(key, conditions, List.of(delete));
+            SessionAttempt attempt = request.attempt();
+            if (attempt != null) {
+                return sessions.write(
+                        request,
+                        attempt,
+                        new SessionWrite(attempt.id(), precondition.digest(delete, 0), null, write),
+                        Reply.class);
+            }
+            return access.write(request, write, Reply.class);
+        });
     }
 
     private CompletableFuture<Written> resolve(
             RequestContext request,
             byte[] key,
             Precondition precondition,
-            Function<List<Compare>, CompletableFuture<Written>> write) {
+            Function<List<Compare>, CompletableFuture<Reply>> write) {
         if (precondition.alternatives().isEmpty()) {
-            return write.apply(precondition.comparisons());
+            return write.apply(precondition.comparisons()).thenApply(Written::of);
         }
         return find(request, key)
                 .thenApply(found -> found.map(KeyValue::modRevision).orElse(0L))
-                .thenCompose(current -> write.apply(precondition.given(key, current)));
+                .thenCompose(current -> write.apply(precondition.given(key, current)))
+                .thenApply(Written::of);
     }
 
     /**
      * Also reads the revisions of the previous version, if the client may read the key. The put does not return them, because
      * it would return the previous value too, and every member would have to read that.
      */
-    private CompletableFuture<Written> putIf(RequestContext request, Put put, List<Compare> conditions) {
+    private TxnOperation putIf(RequestContext request, Put put, List<Compare> conditions) {
         byte[] key = put.key();
         boolean readable = access.rights(request).checkRead(key, Keys.successor(key)) == null;
-        return writeIf(
-                request, key, conditions, readable ? List.of(Range.of(key).withKeysOnly(), put) : List.of(put));
+        return writeIf(key, conditions, readable ? List.of(Range.of(key).withKeysOnly(), put) : List.of(put));
     }
 
-    private CompletableFuture<Written> writeIf(
-            RequestContext request, byte[] key, List<Compare> conditions, List<TxnOperation> writes) {
+    private static TxnOperation writeIf(byte[] key, List<Compare> conditions, List<TxnOperation> writes) {
         List<TxnOperation> otherwise =
                 conditions.isEmpty() ? List.of() : List.of(Range.of(key).withKeysOnly());
-        TxnOperation operation =
-                conditions.isEmpty() && writes.size() == 1 ? writes.getFirst() : new Txn(conditions, writes, otherwise);
-        return access.write(request, operation, Reply.class).thenApply(Written::of);
+        return conditions.isEmpty() && writes.size() == 1 ? writes.getFirst() : new Txn(conditions, writes, otherwise);
     }
 
     /** Returns the newest version of a key. */
@@ -152,17 +175,17 @@ public final class KeyValues {
                         StoreException.unlessFailed(Meter.sent(request, view.range(range)), RangeReply.class)));
     }
 
-    /** Executes a transaction. One that only reads does not go through the log, and is encoded like a {@link #range}. */
+    /** Executes a transaction. Outside a session, one that only reads skips the log, and is encoded like a {@link #range}. */
     public <T> CompletableFuture<T> txn(
             RequestContext request, Txn txn, Consistency consistency, Function<TxnReply, T> encoder) {
-        return txn.isReadOnly()
+        return txn.isReadOnly() && request.attempt() == null
                 ? read(
                         request,
                         txn,
                         consistency,
                         view -> encoder.apply(StoreException.unlessFailed(
                                 Meter.sent(request, view.read(txn, admitted)), TxnReply.class)))
-                : access.write(request, admit(txn), TxnReply.class).thenApply(encoder);
+                : sessions.write(request, admit(txn), TxnReply.class).thenApply(encoder);
     }
 
     /** Reads a range in the order of its keys, in parts that all have the same revision. */

@@ -37,6 +37,7 @@ final class Levels {
                 // a new cluster is ready a moment before it reaches this level by itself
                 case LEASES_UNAVAILABLE, AUTH_UNAVAILABLE, QUOTAS_UNAVAILABLE -> again(Stamp.LEVEL, write);
                 case EVIDENCE_UNAVAILABLE, COPIED_USERS_UNAVAILABLE -> again(FeatureLevel.MIGRATION.number(), write);
+                case SESSIONS_UNAVAILABLE -> again(FeatureLevel.CLIENT_SESSIONS.number(), write);
                 case LARGE_REQUESTS_UNAVAILABLE -> {
                     CompletableFuture<Reply> second = again(Limits.LARGE_REQUESTS_LEVEL, write);
                     waits.accept(second);

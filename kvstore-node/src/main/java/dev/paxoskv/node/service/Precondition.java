@@ -1,6 +1,10 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.statemachine.command.Compare;
+import dev.paxoskv.node.statemachine.command.Operation.Txn;
+import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
+import dev.paxoskv.node.statemachine.command.RequestDigest;
+import dev.paxoskv.node.statemachine.store.StateHash;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,5 +24,16 @@ public record Precondition(List<Compare> comparisons, List<List<Long>> alternati
             all.add(Compare.number(key, Compare.Target.MOD_REVISION, Compare.Result.EQUAL, selected));
         }
         return all;
+    }
+
+    /** The hash of a request with this precondition. Unlike its transaction, it depends on no revision and no permission. */
+    long digest(TxnOperation write, long ttl) {
+        StateHash hash = RequestDigest.of(new Txn(comparisons, List.of(write), List.of()))
+                .add(ttl);
+        for (List<Long> revisions : alternatives) {
+            hash.add(revisions.size());
+            revisions.forEach(hash::add);
+        }
+        return hash.value();
     }
 }

@@ -42,6 +42,7 @@ public final class RequestContext {
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable CompletableFuture<?> cancelable;
     private volatile @Nullable Scope scope;
+    private volatile @Nullable SessionAttempt attempt;
     private volatile @Nullable BooleanSupplier tokenExpired;
     private volatile Runnable lastMessages = () -> {};
 
@@ -131,6 +132,15 @@ public final class RequestContext {
     /** Without a user, the request takes its turn with others of this host, and not as a connection of its own. */
     public void sharesTurnsOf(String ofClient) {
         host = ofClient;
+    }
+
+    /** Makes the request an attempt of a write in a client session. Only the writes of {@link KeyValues} support that. */
+    public void attempts(SessionAttempt write) {
+        attempt = write;
+    }
+
+    @Nullable SessionAttempt attempt() {
+        return attempt;
     }
 
     /** Makes the request wait for the memory of its port. */

@@ -58,6 +58,7 @@ final class RequestOutcome {
     private static boolean hasChanged(Reply reply) {
         return switch (reply) {
             case Reply.Failure _, Reply.RangeReply _ -> false;
+            case Reply.StoredReply stored -> hasChanged(stored.result());
             case Reply.DeleteReply delete -> delete.deleted() > 0;
             case Reply.TxnReply txn -> txn.responses().stream().anyMatch(RequestOutcome::hasChanged);
             case Reply _ -> true;

@@ -25,6 +25,7 @@ public final class Services implements AutoCloseable {
     private final KeyValues keyValues;
     private final Watching watching;
     private final Leases leases;
+    private final ClientSessions sessions;
     private final Locks locks;
     private final Users users;
     private final Quotas quotas;
@@ -62,7 +63,8 @@ public final class Services implements AutoCloseable {
         logins = new Logins(backend.store(), authenticator, tls, audit);
         watching = new Watching(access, backend.watches());
         leases = new Leases(access, backend.leases());
-        keyValues = new KeyValues(access, leases);
+        sessions = new ClientSessions(access);
+        keyValues = new KeyValues(access, leases, sessions);
         locks = new Locks(access, leases, backend.watches());
         users = new Users(access, authenticator);
         quotas = new Quotas(access);
@@ -104,6 +106,10 @@ public final class Services implements AutoCloseable {
 
     public Leases leases() {
         return leases;
+    }
+
+    public ClientSessions sessions() {
+        return sessions;
     }
 
     public Locks locks() {

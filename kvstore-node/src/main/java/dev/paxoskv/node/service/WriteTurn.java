@@ -13,6 +13,8 @@ import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
+import dev.paxoskv.node.statemachine.command.Operation.OpenClientSession;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
@@ -74,7 +76,13 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     }
 
     private void estimateAnswer() {
-        returned = ReturnedValues.bytes(node.applied(), unwrapped(command));
+        ReadView state = node.applied();
+        returned = ReturnedValues.bytes(state, unwrapped(command));
+        SessionWrite attempt = SessionWrite.in(command);
+        if (attempt != null && state != null) {
+            // a stored result can have values that the store has deleted since
+            returned = Math.max(returned, state.leases().sessions().storedBytes(attempt.id()));
+        }
     }
 
     static CompletableFuture<Reply> take(Turns turns, ReplicatedStore node, RequestContext request, Operation command) {
@@ -92,7 +100,8 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     }
 
     private static Operation unwrapped(Operation command) {
-        return command instanceof OnBehalf named ? named.operation() : command;
+        Operation operation = command instanceof OnBehalf named ? named.operation() : command;
+        return operation instanceof SessionWrite attempt ? attempt.write() : operation;
     }
 
     private static long keys(@Nullable ReadView state, Operation operation) {
@@ -107,7 +116,7 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     private static boolean isUrgent(ReplicatedStore node, Operation operation) {
         return switch (operation) {
             case TxnOperation change -> releasedClaim(node.applied(), change) != null;
-            case TokenWrite _, GrantLease _ -> false;
+            case TokenWrite _, GrantLease _, OpenClientSession _ -> false;
             case Operation _ -> true;
         };
     }

@@ -5,6 +5,7 @@ import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.RequestClass;
+import dev.paxoskv.node.statemachine.command.RequestId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
 final class RandomOperations {
 
     /** The number of operation kinds, without the sealed interface for transactions. */
-    static final int KINDS = 28;
+    static final int KINDS = 30;
 
     private static final int TXN_KINDS = 4;
     private static final int TXN_DEPTH = 3;
@@ -47,7 +48,9 @@ final class RandomOperations {
                         text(), new Permission(oneOf(Permission.Access.values()), bytes(), bytes()));
             case 20 -> new Operation.RevokePermission(text(), bytes(), bytes());
             case 21 -> new Operation.AddTokenKey(bytes());
-            case 22 -> new Operation.OnBehalf(new Principal(text(), number()), next(random.nextInt(22)));
+            case 22 ->
+                new Operation.OnBehalf(
+                        new Principal(text(), number()), next(random.nextInt(4) == 0 ? 29 : random.nextInt(22)));
             case 23 -> new Operation.SetQuota(bytes(), number(), number());
             case 24 -> new Operation.RemoveQuota(bytes());
             case 25 ->
@@ -61,6 +64,14 @@ final class RandomOperations {
                         number()));
             case 26 -> new Operation.RemoveClass(text());
             case 27 -> new Operation.SetFence(number(), random.nextBoolean());
+            case 28 -> new Operation.OpenClientSession(new Operation.GrantLease(number(), number()));
+            case 29 ->
+                new Operation.SessionWrite(
+                        new RequestId(number(), number(), number()),
+                        number(),
+                        random.nextBoolean() ? null : new Operation.GrantLease(number(), number()),
+                        next(random.nextInt(4)));
+
             default -> inTxn(kind, TXN_DEPTH);
         };
     }

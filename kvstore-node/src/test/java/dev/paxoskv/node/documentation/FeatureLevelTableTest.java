@@ -56,6 +56,7 @@ class FeatureLevelTableTest {
             case LARGE_REQUESTS -> "large requests";
             case FOLLOW -> "following an etcd";
             case MIGRATION -> "cut-over";
+            case CLIENT_SESSIONS -> "exactly-once writes";
         };
     }
 }

@@ -7,10 +7,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.client.internal.wire.Figures;
+import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.Reply.StoredReply;
+import dev.paxoskv.node.statemachine.command.RequestId;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -131,5 +135,15 @@ class TimelineTest {
         timeline.count(1, 900, 100, 3);
 
         assertThat(events(timeline)).isEmpty();
+    }
+
+    @Test
+    void aRetriedDeletionCountsOnce() {
+        Operation delete = new SessionWrite(
+                new RequestId(1, 0, 0), 0, null, new Operation.DeleteRange(new byte[] {'a'}, new byte[] {'b'}, false));
+        Reply result = new Reply.DeleteReply(7, 20, List.of());
+
+        assertThat(Deletion.of(delete, new StoredReply(7, result, false))).returns(20L, Deletion::keys);
+        assertThat(Deletion.of(delete, new StoredReply(9, result, true))).isNull();
     }
 }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.feature.FeatureLevel;
+import dev.paxoskv.node.paxos.model.Change;
+import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
@@ -12,8 +15,12 @@ import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
+import dev.paxoskv.node.statemachine.command.Operation.OpenClientSession;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.Reply.StoredReply;
+import dev.paxoskv.node.statemachine.command.RequestId;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +64,27 @@ class FullMemoryTest {
             node.write(new Operation.Compact(11)).join();
             assertThat(node.write(put).join().revision()).isEqualTo(12);
             assertThat(node.status().space().state()).isEqualTo(State.OK);
+        }
+    }
+
+    @Test
+    void aFullClusterAnswersRetriesAndOpensSessions() {
+        try (LocalReplicas cluster = new LocalReplicas(directory, 1, options())) {
+            cluster.limits = new SpaceLimits(Long.MAX_VALUE, 0, Long.MAX_VALUE, 1000);
+            Replica node = cluster.start(0);
+            Change raise = new Change.RaiseFeatures(FeatureLevel.CLIENT_SESSIONS.number());
+            await(() -> node.status().isReady()
+                    && node.change(node.view().epoch(), raise).join() instanceof ChangeOutcome.Done);
+            forLeases(node, 1, id -> new OpenClientSession(new GrantLease(id, 600)));
+            LongFunction<Reply> put = sequence -> node.write(new SessionWrite(
+                            new RequestId(1, sequence, 0), 0, null, Operation.Put.of(new byte[] {1}, new byte[2000])))
+                    .join();
+            Reply done = new Reply.PutReply(2, null);
+
+            assertThat(put.apply(0)).isEqualTo(new StoredReply(2, done, false));
+            assertThat(put.apply(1)).isEqualTo(new Reply.Failure(ErrorCode.NO_SPACE, 2));
+            assertThat(put.apply(0)).isEqualTo(new StoredReply(2, done, true));
+            forLeases(node, 1, id -> new OpenClientSession(new GrantLease(id + 1, 600)));
         }
     }
 

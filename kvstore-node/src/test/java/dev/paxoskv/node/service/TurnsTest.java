@@ -2,8 +2,11 @@ package dev.paxoskv.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.ReplicatedStore;
@@ -14,12 +17,17 @@ import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
+import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
+import dev.paxoskv.node.statemachine.command.Operation.OpenClientSession;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.RequestClass;
+import dev.paxoskv.node.statemachine.command.RequestId;
 import dev.paxoskv.node.watch.KeyChange;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +59,24 @@ class TurnsTest {
     void stop() {
         access.close();
         store.watches().close();
+    }
+
+    @Test
+    void aRetryReservesMemoryForItsStoredResult() {
+        store.featureLevel(FeatureLevel.CLIENT_SESSIONS.number());
+        Operation delete =
+                new SessionWrite(new RequestId(1, 0, 0), 0, null, new DeleteRange(bytes("k"), new byte[0], true));
+        for (Operation each : List.of(new OpenClientSession(new GrantLease(1, 60)), put("k", 1 << 20), delete)) {
+            store.write(each).join();
+        }
+        MemoryLimits memory = MemoryLimits.ofPort();
+        ClientConnection client = ClientConnection.of(new EmbeddedChannel());
+        store.holdAnswers();
+
+        var _ = turns.write(
+                request("", 0).in(client.beginCall(ClientConnection.NO_STREAM, client.scope(), memory)), delete);
+
+        assertThat(memory.answers().ledger().used()).isGreaterThan(1 << 20);
     }
 
     @Test
@@ -363,7 +389,10 @@ class TurnsTest {
     }
 
     private CompletableFuture<Long> get(String key, int port) {
-        return new KeyValues(access, new Leases(access, new LeaseKeeper(store, RenewalBackup.NONE, System::nanoTime)))
+        return new KeyValues(
+                        access,
+                        new Leases(access, new LeaseKeeper(store, RenewalBackup.NONE, System::nanoTime)),
+                        new ClientSessions(access))
                 .range(
                         request("", port),
                         Operation.Range.of(bytes(key)),

@@ -36,7 +36,9 @@ public enum FeatureLevel {
     /** Following an etcd, and the demotion of voters. */
     FOLLOW(15),
     /** Copied users and roles, the record of what a cut-over saw, and the fence of a PaxosKV cluster. */
-    MIGRATION(16);
+    MIGRATION(16),
+    /** Client sessions, in which a retried write takes effect once. */
+    CLIENT_SESSIONS(17);
 
     private final int number;
 

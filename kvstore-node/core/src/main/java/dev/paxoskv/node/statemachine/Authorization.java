@@ -12,11 +12,13 @@ import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
 import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
+import dev.paxoskv.node.statemachine.command.Operation.OpenClientSession;
 import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Operation.SetFence;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
@@ -60,6 +62,8 @@ public final class Authorization {
                     Compact _,
                     TokenWrite _,
                     GrantLease _,
+                    OpenClientSession _,
+                    SessionWrite _,
                     RevokeLease _,
                     AuthOperation _,
                     QuotaOperation _,
@@ -177,7 +181,8 @@ public final class Authorization {
                         && permitsAll(user, txn.success())
                         && permitsAll(user, txn.failure());
             case TokenWrite write -> user.writes(single(write.key()));
-            case GrantLease _ -> true;
+            case GrantLease _, OpenClientSession _ -> true;
+            case SessionWrite attempt -> permits(user, attempt.write());
             case RevokeLease(long id) -> writesKeysOf(user, id);
             case KeepLeases(List<Long> ids) -> ids.stream().allMatch(id -> writesKeysOf(user, id));
             case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _, SetFence _, FollowOperation _ ->

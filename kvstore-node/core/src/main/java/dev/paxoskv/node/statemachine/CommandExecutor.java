@@ -13,10 +13,12 @@ import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseOperation;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
 import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
+import dev.paxoskv.node.statemachine.command.Operation.OpenClientSession;
 import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Operation.SetFence;
 import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
@@ -34,6 +36,7 @@ import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import dev.paxoskv.node.statemachine.command.Reply.PutReply;
 import dev.paxoskv.node.statemachine.command.Reply.QuotaReply;
 import dev.paxoskv.node.statemachine.command.Reply.TokenReply;
+import dev.paxoskv.node.statemachine.session.ClientSessionTable;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import dev.paxoskv.node.statemachine.store.Version;
@@ -54,6 +57,7 @@ final class CommandExecutor implements TxnPlan.Executor {
     private final Revisions revisions;
     private final LeaseTable leases;
     private final LeaseCommands leaseCommands;
+    private final ClientSessionCommands sessions;
     private final AuthTable auth;
     private final QuotaTable quotas;
     private final ClassTable classes;
@@ -77,6 +81,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         this.revisions = revisions;
         this.leases = leases;
         this.leaseCommands = new LeaseCommands(revisions, leases);
+        this.sessions = new ClientSessionCommands(revisions, leases, auth);
         this.auth = auth;
         this.quotas = quotas;
         this.classes = classes;
@@ -96,12 +101,18 @@ final class CommandExecutor implements TxnPlan.Executor {
     }
 
     Reply execute(Operation operation) {
+        Principal client = Authorization.principalOf(operation);
         ErrorCode error = OperationValidator.check(operation, limits.atLevel(featureLevel));
         if (error == null) {
             error = OperationValidator.checkLevel(operation, featureLevel);
         }
         if (error == null) {
-            error = new Authorization(auth.state(), Authorization.principalOf(operation), leases).check(operation);
+            error = new Authorization(auth.state(), client, leases).check(operation);
+        }
+        SessionWrite attempt = SessionWrite.in(operation);
+        Reply known = error == null && attempt != null ? sessions.deduplicate(attempt, client) : null;
+        if (known != null) {
+            return known; // also behind a fence
         }
         if (error == null) {
             error = follow.check(operation);
@@ -114,7 +125,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         }
         budget = limits.commandBudget(featureLevel);
         long before = revisions.reached();
-        Reply reply = run(operation);
+        Reply reply = run(operation, client);
         revisions.commit();
         assert revisions.current() == (reply instanceof Failure ? before : reply.revision())
                 : reply.getClass().getSimpleName() + " after revision " + before + " left revision "
@@ -122,7 +133,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         return reply;
     }
 
-    private Reply run(Operation operation) {
+    private Reply run(Operation operation, Principal client) {
         return switch (operation) {
             case Put put -> put(put);
             case DeleteRange delete -> deleteAlone(delete);
@@ -141,9 +152,31 @@ final class CommandExecutor implements TxnPlan.Executor {
             case SetFence change -> change(change);
             case ClassOperation change -> change(change);
             case FollowOperation change -> change(change);
-            case OnBehalf(Principal _, Operation inner) -> run(inner);
+            case OnBehalf(Principal _, Operation inner) -> run(inner, client);
+            case OpenClientSession open -> openSession(open, client);
+            case SessionWrite attempt -> runAndStore(attempt, client);
             case OpenSession _ -> throw new IllegalArgumentException("sessions are opened in the session table");
         };
+    }
+
+    private Reply openSession(OpenClientSession open, Principal client) {
+        Reply granted = run(open.lease(), client);
+        if (granted instanceof LeaseReply) {
+            sessions.open(open.lease().id(), client);
+        }
+        return granted;
+    }
+
+    private Reply runAndStore(SessionWrite attempt, Principal client) {
+        if (attempt.lease() != null && run(attempt.lease(), client) instanceof Failure failure) {
+            return failure;
+        }
+        if (attempt.write() instanceof DeleteRange) {
+            budget = limits.rangeDeleteBudget(featureLevel);
+        }
+        budget.limitReply(ClientSessionTable.SESSION_BYTES);
+        Reply reply = attempt.write() instanceof DeleteRange delete ? delete(delete) : run(attempt.write(), client);
+        return sessions.store(attempt, reply);
     }
 
     /** Until the cluster is live, and behind a fence, another store decides when a lease ends. */

@@ -42,6 +42,7 @@ final class Fence {
     private static boolean stops(Operation operation) {
         return switch (operation) {
             case Operation.OnBehalf behalf -> stops(behalf.operation());
+            case Operation.OpenClientSession _, Operation.SessionWrite _ -> true;
             case Operation.Txn txn -> !txn.isReadOnly();
             case Operation.Range _, Operation.LeaseTime _, SetFence _ -> false;
             case Operation.OpenSession _, Operation.AddTokenKey _ -> false; // for restarts and logins

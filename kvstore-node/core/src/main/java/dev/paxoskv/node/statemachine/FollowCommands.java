@@ -57,6 +57,7 @@ final class FollowCommands {
     private static boolean changesTheCopy(Operation operation) {
         return switch (operation) {
             case Operation.OnBehalf behalf -> changesTheCopy(behalf.operation());
+            case Operation.OpenClientSession _, Operation.SessionWrite _ -> true;
             case Operation.Txn txn -> !txn.isReadOnly();
             case Operation.Range _, Operation.Compact _, Operation.KeepLeases _, Operation.LeaseTime _ -> false;
             case Operation.OpenSession _, Operation.AddTokenKey _, FollowOperation _ -> false;

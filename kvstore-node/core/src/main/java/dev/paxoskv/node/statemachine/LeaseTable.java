@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.packed.PackedMap;
 import dev.paxoskv.node.packed.Snapshot;
+import dev.paxoskv.node.statemachine.session.ClientSessionTable;
 import dev.paxoskv.node.statemachine.store.BinaryReader;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
@@ -33,6 +34,8 @@ public final class LeaseTable {
     static final int COPIES_BYTES = 128;
 
     private static final long EMPTY_BYTES = new PackedMap().bytes();
+
+    private final ClientSessionTable sessions = new ClientSessionTable();
 
     private PackedMap map = new PackedMap();
     private LeaseRows rows = new LeaseRows(map, this);
@@ -68,9 +71,14 @@ public final class LeaseTable {
         return size;
     }
 
-    /** The approximate memory use of the leases and their keys. */
+    /** The client sessions. Each ends with the lease that has its id. */
+    public ClientSessionTable sessions() {
+        return sessions;
+    }
+
+    /** The approximate memory use of the leases, their keys and their sessions. */
     public synchronized long bytes() {
-        return (long) size * COPIES_BYTES + map.bytes() - EMPTY_BYTES;
+        return (long) size * COPIES_BYTES + map.bytes() - EMPTY_BYTES + sessions.bytes();
     }
 
     /** Returns the lease with an id; null if there is none. */
@@ -212,6 +220,7 @@ public final class LeaseTable {
             map.remove(LeaseRows.leaseRow(lease.id()));
             forget(lease);
             size--;
+            sessions.end(lease.id());
         }
         lease.rows().keys(lease.id(), LeaseRows.NO_BYTES).forEachOrdered(key -> {
             carryOut(key, lease.id(), 0);
@@ -228,6 +237,7 @@ public final class LeaseTable {
     /** See {@link StateMachine#discardLeases()}. */
     synchronized void discard() {
         discarded = true;
+        sessions.clear();
         dropPublished();
         map = new PackedMap();
         rows = new LeaseRows(map, this);

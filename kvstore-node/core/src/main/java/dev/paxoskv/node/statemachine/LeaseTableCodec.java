@@ -53,11 +53,11 @@ final class LeaseTableCodec {
                 .putFixed(leases.renewals())
                 .putFixed(leases.datedRenewals());
         leases.writeTo(out, order);
-        return out.putBytesOf(sessions);
+        return out.putBytesOf(leases.sessions().encode(sessions));
     }
 
     static void decode(byte[] bytes, SessionTable sessions, LeaseTable leases) {
-        SessionCodec.decode(decodeLeases(bytes, leases), sessions);
+        SessionCodec.decode(leases.sessions().decode(decodeLeases(bytes, leases)), sessions);
     }
 
     /** Decodes the leases, and returns the bytes of the session table. */
@@ -77,7 +77,7 @@ final class LeaseTableCodec {
         return sessions;
     }
 
-    /** Returns the same leases with an empty session table. */
+    /** Returns the same leases without the sessions of members and clients. */
     static BinaryWriter withoutSessions(byte[] bytes) {
         LeaseTable leases = new LeaseTable();
         decodeLeases(bytes, leases);

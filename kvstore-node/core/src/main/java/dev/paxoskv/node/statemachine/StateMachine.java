@@ -13,6 +13,7 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import dev.paxoskv.node.statemachine.command.Reply.SessionReply;
+import dev.paxoskv.node.statemachine.command.Reply.StoredReply;
 import dev.paxoskv.node.statemachine.session.Session;
 import dev.paxoskv.node.statemachine.session.SessionTable;
 import dev.paxoskv.node.statemachine.store.RevisionHash;
@@ -180,6 +181,9 @@ public final class StateMachine {
                 31 * (reply.revision() * 2 + (repeated ? 1 : 0)) + reply.ttls().hashCode();
             case Applied(AuthReply reply, boolean repeated) ->
                 31 * (reply.revision() * 2 + (repeated ? 1 : 0)) + reply.authRevision();
+            case Applied(StoredReply reply, boolean repeated) ->
+                31 * (reply.revision() * 2 + (repeated ? 1 : 0))
+                        + digest(new Applied(reply.result(), reply.repeated()));
             case Applied(Reply reply, boolean repeated) -> reply.revision() * 2 + (repeated ? 1 : 0);
             case Rejected(Reason reason) -> ~(long) reason.name().hashCode();
         };

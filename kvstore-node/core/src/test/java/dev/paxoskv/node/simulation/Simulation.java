@@ -7,6 +7,7 @@ import dev.paxoskv.node.simulation.clients.Administrator;
 import dev.paxoskv.node.simulation.clients.Clients;
 import dev.paxoskv.node.simulation.clients.Newcomers;
 import dev.paxoskv.node.simulation.clients.Operations;
+import dev.paxoskv.node.simulation.clients.RetryingClient;
 import dev.paxoskv.node.simulation.faults.Fault;
 import dev.paxoskv.node.simulation.faults.FaultInjector;
 import dev.paxoskv.node.simulation.faults.Losses;
@@ -138,6 +139,25 @@ public final class Simulation {
             simulation.startNewcomers();
         }
         return new WithDemotions(simulation.run(), simulation.administrator.demotions());
+    }
+
+    /**
+     * Runs a seed with a {@link RetryingClient}, and returns how many of its retries got a stored result.
+     *
+     * @throws Violation if an oracle finds one
+     */
+    static int runWithRetries(long seed) {
+        Simulation simulation = new Simulation(seed, null, Trace.COUNT, Tamper.Factory.NONE);
+        RetryingClient client =
+                new RetryingClient(simulation.world, simulation.dice.split(), simulation.plan.deadlineTicks());
+        simulation.world.after(1, client::run);
+        simulation.world.after(simulation.plan.faultTicks() * World.TICK, client::stop);
+        Violation violation = simulation.run().violation();
+        if (violation != null) {
+            throw violation;
+        }
+        client.check();
+        return client.repeated();
     }
 
     /** The log of a run, and the hash of the whole state after each of its slots. */

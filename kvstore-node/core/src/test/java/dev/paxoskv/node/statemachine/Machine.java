@@ -1,5 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -49,6 +50,22 @@ final class Machine {
         machine = new StateMachine(store, limits);
         machine.featureLevel(Limits.LEASES_LEVEL);
         machine.apply(SESSION, 0, 0, new OpenSession(1, 1));
+    }
+
+    /** Returns the machine after a restart from a checkpoint, or after a restore into another cluster. */
+    Machine reloaded(boolean sameCluster) {
+        machine.saveMeta();
+        MemoryStateStore copy = store.copy();
+        if (!sameCluster) {
+            try (CapturedState state = machine.capture()) {
+                SavedState.put(copy::putMeta, state.counters(), StateRestorer.withoutSessions(state.sessions()));
+            }
+        }
+        Machine next = new Machine(Limits.DEFAULT, copy);
+        next.machine.featureLevel(FeatureLevel.newest().number());
+        next.sequence = sequence;
+        next.slot = slot;
+        return next;
     }
 
     StateMachine machine() {

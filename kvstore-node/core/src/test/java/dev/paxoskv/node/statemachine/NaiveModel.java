@@ -168,7 +168,8 @@ final class NaiveModel {
                 quotas.remove(text(prefix)) == null
                         ? new Failure(ErrorCode.QUOTA_NOT_FOUND, revision)
                         : new QuotaReply(revision, false);
-            case OpenSession _, AuthOperation _, OnBehalf _ -> throw new AssertionError("not part of this test");
+            case OpenSession _, Operation.OpenClientSession _, Operation.SessionWrite _, AuthOperation _, OnBehalf _ ->
+                throw new AssertionError("not part of this test");
         };
     }
 

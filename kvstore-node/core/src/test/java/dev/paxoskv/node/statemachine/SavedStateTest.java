@@ -56,6 +56,7 @@ class SavedStateTest {
             new QuotaReply(9, true),
             new Reply.ClassReply(9),
             new Reply.FenceReply(9),
+            new Reply.StoredReply(9, new PutReply(3, ENTRY), true),
             new Reply.FollowReply(9),
             new Failure(ErrorCode.COMPACTED, 11),
             new TxnReply(12, true, List.of(new PutReply(12, ENTRY), new TxnReply(12, false, List.of()))));

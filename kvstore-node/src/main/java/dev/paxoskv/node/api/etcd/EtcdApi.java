@@ -36,8 +36,10 @@ public final class EtcdApi {
 
     /** Creates the services that need to know their client. */
     public List<ServerServiceDefinition> services(NodeTls tls, int watchersOfConnection, boolean servesRest) {
+        KvService keys = new KvService(calls);
         return List.of(
-                new KvService(calls).definition(),
+                keys.definition(),
+                new SessionService(calls).definition(keys),
                 new WatchService(calls, workers, watchersOfConnection).definition(),
                 new LeaseService(calls, serving).bindService(),
                 new LockService(calls).bindService(),

@@ -16,6 +16,7 @@ import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.RequestContext;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
@@ -58,12 +59,14 @@ final class KvService extends KVGrpc.KVImplBase {
                 .filter(method -> !method.getMethodDescriptor().equals(KVGrpc.getTxnMethod()))
                 .forEach(definition::addMethod);
         return definition
-                .addMethod(
-                        KVGrpc.getTxnMethod().toBuilder()
-                                .setRequestMarshaller(ProtoUtils.marshallerWithRecursionLimit(
-                                        TxnRequest.getDefaultInstance(), LEVELS_OF_MESSAGES))
-                                .build(),
-                        ServerCalls.asyncUnaryCall(this::txn))
+                .addMethod(withDeepParser(KVGrpc.getTxnMethod()), ServerCalls.asyncUnaryCall(this::txn))
+                .build();
+    }
+
+    static MethodDescriptor<TxnRequest, TxnResponse> withDeepParser(MethodDescriptor<TxnRequest, TxnResponse> txn) {
+        return txn.toBuilder()
+                .setRequestMarshaller(
+                        ProtoUtils.marshallerWithRecursionLimit(TxnRequest.getDefaultInstance(), LEVELS_OF_MESSAGES))
                 .build();
     }
 

@@ -4,11 +4,14 @@ import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Exchanges;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.api.rest.request.ResourceFilters;
 import dev.paxoskv.node.api.rest.token.TokenRoutes;
 import dev.paxoskv.node.api.rest.v1.KeyRoutes;
 import dev.paxoskv.node.api.rest.v1.WatchRoute;
 import dev.paxoskv.node.api.rest.v1.admin.SnapshotRoute;
+import dev.paxoskv.node.network.GrpcRequests;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.service.SessionAttempt;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.ext.web.Router;
@@ -120,6 +123,16 @@ public final class RawRoutes {
             return;
         }
         String method = routing.request().method().name();
+        if (routing.request().headers().contains(SessionAttempt.ID)
+                && !GrpcRequests.isCall(routing.request())
+                && !writesKeys(method, path)) {
+            exchanges
+                    .of(routing)
+                    .measuredBy(others)
+                    .end(Problem.badRequest(
+                            "only puts, deletes and transactions of keys support the header X-KV-Once"));
+            return;
+        }
         for (Route route : routes) {
             if ((route.methods.isEmpty() || route.methods.contains(method)) && route.matches.test(path)) {
                 serve(route, exchanges.of(routing));
@@ -139,6 +152,16 @@ public final class RawRoutes {
                 .of(routing)
                 .measuredBy(ofPath.getFirst().recorder)
                 .end(Problem.methodNotAllowed(method, String.join(" ", allowed)));
+    }
+
+    /** Whether a route reads the header of a client session. No other one may ignore it, because its client retries. */
+    private static boolean writesKeys(String method, String path) {
+        return switch (method) {
+            case "PUT" -> path.startsWith(KeyRoutes.PREFIX) || path.startsWith(TokenRoutes.KEY);
+            case "DELETE" -> path.startsWith(KeyRoutes.PREFIX) || path.equals(KeyRoutes.COLLECTION);
+            case "POST" -> path.equals(ResourceFilters.TRANSACTIONS) || path.startsWith(TokenRoutes.KEY);
+            default -> false;
+        };
     }
 
     private static void serve(Route route, Exchange exchange) {

@@ -9,6 +9,7 @@ import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.LeaseGrpc;
 import dev.paxoskv.etcd.LockGrpc;
 import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.SessionsGrpc;
 import dev.paxoskv.etcd.WatchGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -98,6 +99,13 @@ final class ServiceBeans {
     static class Follow extends Bean {
         Follow(GrpcRoute route) {
             super(route.service(FollowGrpc.SERVICE_NAME));
+        }
+    }
+
+    @GrpcService
+    static class Sessions extends Bean {
+        Sessions(GrpcRoute route) {
+            super(route.service(SessionsGrpc.SERVICE_NAME));
         }
     }
 }

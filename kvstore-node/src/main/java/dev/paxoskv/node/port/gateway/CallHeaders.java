@@ -20,7 +20,8 @@ record CallHeaders(Metadata metadata, Attributes attributes) {
 
     /** Binary values are left out, because no service reads one. gRPC logs a warning for the name {@code connection}. */
     private static final Pattern FORWARDED = Pattern.compile(
-            "(?:grpc-metadata-|(?=grpc-timeout$))(?!connection$)([\\w.-]+)(?<!-bin)", Pattern.CASE_INSENSITIVE);
+            "(?:grpc-metadata-|(?=grpc-timeout$|x-kv-once$))(?!connection$)([\\w.-]+)(?<!-bin)",
+            Pattern.CASE_INSENSITIVE);
 
     CallHeaders(HttpRequest request, Channel channel) {
         this(metadata(request), CallAttributes.of(channel, sessionOf(channel)));

@@ -32,13 +32,14 @@ final class Callers implements ServerInterceptor {
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
-            ServerCall<Q, A> call, Metadata metadata, ServerCallHandler<Q, A> next) {
+            ServerCall<Q, A> call, Metadata metadata, ServerCallHandler<Q, A> method) {
         String named = metadata.get(TOKEN);
         String token = named == null ? metadata.get(AUTHORIZATION) : named;
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         LimitedCall<?, ?> limited =
                 call instanceof AuditedCalls.Audited<Q, A> audited ? audited.limited() : (LimitedCall<Q, A>) call;
         RequestContext request = EtcdApi.request().from(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        ServerCallHandler<Q, A> next = SessionCall.before(method, request);
 
         if (token != null) {
             String bare = token.startsWith(BEARER) ? token.substring(BEARER.length()) : token;

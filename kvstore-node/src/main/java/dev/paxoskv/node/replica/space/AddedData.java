@@ -18,6 +18,8 @@ public final class AddedData {
             case Operation.Txn txn -> isInAny(txn.success()) || isInAny(txn.failure());
             case Operation.DeleteRange _, Operation.Range _, Operation.Compact _ -> false;
             case Operation.OnBehalf(Principal _, Operation inner) -> isIn(inner);
+            case Operation.SessionWrite attempt -> isIn(attempt.write());
+            case Operation.OpenClientSession _ -> false; // its table is limited, and a client needs it to delete keys
             case FollowOperation.ApplyRevisions copy ->
                 !copy.leases().isEmpty() || copy.changes().stream().anyMatch(FollowOperation.Written.class::isInstance);
             case FollowOperation.SetFollowState _,

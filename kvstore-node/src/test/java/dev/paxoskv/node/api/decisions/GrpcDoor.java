@@ -12,6 +12,7 @@ import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.LeaseGrpc;
 import dev.paxoskv.etcd.LockGrpc;
 import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.SessionsGrpc;
 import dev.paxoskv.etcd.WatchGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -103,6 +104,7 @@ record GrpcDoor(ManagedChannel channel) implements Door {
                         LeaseGrpc.getServiceDescriptor(),
                         LockGrpc.getServiceDescriptor(),
                         FollowGrpc.getServiceDescriptor(),
+                        SessionsGrpc.getServiceDescriptor(),
                         ElectionGrpc.getServiceDescriptor(),
                         HealthGrpc.getServiceDescriptor(),
                         AuthGrpc.getServiceDescriptor(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -61,7 +62,7 @@ final class Scene {
     void setUp(boolean authentication) {
         store.reset();
         cluster.reset();
-        store.featureLevel(Limits.CLASSES_LEVEL);
+        store.featureLevel(FeatureLevel.CLIENT_SESSIONS.number());
         addKeys();
         addUsers();
         addMembers();

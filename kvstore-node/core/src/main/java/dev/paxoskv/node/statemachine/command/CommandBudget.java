@@ -30,6 +30,11 @@ public final class CommandBudget {
         this.mostForHistory = mostForHistory;
     }
 
+    /** Lowers the limit for the size of the reply. */
+    public void limitReply(long most) {
+        bytes = Math.min(bytes, most);
+    }
+
     /** Subtracts the size of an entry of the reply. Returns false if the limit is exceeded. */
     public boolean take(KeyValue entry) {
         bytes -= ReplySize.of(entry);

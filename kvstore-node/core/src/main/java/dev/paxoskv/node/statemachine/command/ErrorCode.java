@@ -109,6 +109,22 @@ public enum ErrorCode {
             Status.FAILED_PRECONDITION,
             "the record of a cut-over needs feature level 16: start or upgrade all members"),
     COPY_DIFFERS(Status.INVALID_ARGUMENT, "the revisions do not fit the stored keys"),
+    SESSIONS_UNAVAILABLE(
+            Status.FAILED_PRECONDITION, "exactly-once writes need feature level 17: start or upgrade all members"),
+    /** Also the error for the session of another user. */
+    SESSION_ENDED(
+            Status.UNKNOWN,
+            "the client session has ended: this attempt did nothing, and the outcome of earlier ones is unknown"),
+    SESSION_FULL(
+            Status.RESOURCE_EXHAUSTED,
+            "the client session has too many stored results: finish its oldest write, and retry with a higher mark"),
+    RESULT_RELEASED(
+            Status.UNKNOWN,
+            "the sequence is below the session's mark: this attempt did nothing, and the outcome of earlier ones is unknown"),
+    SEQUENCE_REUSED(Status.INVALID_ARGUMENT, "the sequence belongs to another request: give each write a new one"),
+    INVALID_REQUEST_ID(
+            Status.INVALID_ARGUMENT,
+            "X-KV-Once must be given once, as SESSION/SEQUENCE/MARK with a mark of at most the sequence, such as 1f3a/7/5"),
     /** The cluster is below {@link Limits#LARGE_REQUESTS_LEVEL}. Never the result of a command in the log. */
     LARGE_REQUESTS_UNAVAILABLE(
             Status.FAILED_PRECONDITION,

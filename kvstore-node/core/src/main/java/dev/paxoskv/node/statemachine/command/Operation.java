@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine.command;
 
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command's operation on the state. Immutable; arrays are shared and must not be changed.
@@ -15,6 +16,8 @@ public sealed interface Operation
                 Operation.Compact,
                 Operation.TokenWrite,
                 Operation.OpenSession,
+                Operation.OpenClientSession,
+                Operation.SessionWrite,
                 Operation.LeaseOperation,
                 Operation.OnBehalf,
                 Operation.QuotaOperation,
@@ -256,6 +259,35 @@ public sealed interface Operation
      * higher. The command's sequence and mark are ignored.
      */
     record OpenSession(long memberId, long incarnation) implements Operation {}
+
+    /** Grants a lease, and opens a client session with its id. A node draws the id at random, so no session is opened twice. */
+    record OpenClientSession(GrantLease lease) implements Operation {}
+
+    /**
+     * An attempt of a write in a client session. The first one in the log is executed, and the others get its reply.
+     *
+     * @param digest the {@link RequestDigest} of the client's request, from which members may build different operations
+     * @param lease is granted before the write, for a key with a TTL
+     * @param write a {@link TxnOperation} or a {@link TokenWrite}
+     */
+    record SessionWrite(RequestId id, long digest, @Nullable GrantLease lease, Operation write) implements Operation {
+
+        public SessionWrite {
+            if (!canContain(write)) {
+                throw new IllegalArgumentException("a client session has only operations on keys");
+            }
+        }
+
+        public static boolean canContain(Operation write) {
+            return write instanceof TxnOperation || write instanceof TokenWrite;
+        }
+
+        /** Returns the attempt that a command is, with or without a principal; null for other commands. */
+        public static @Nullable SessionWrite in(Operation command) {
+            Operation operation = command instanceof OnBehalf behalf ? behalf.operation() : command;
+            return operation instanceof SessionWrite attempt ? attempt : null;
+        }
+    }
 
     /** Operations on leases. Members with a version without leases do not know these: see {@link Limits#LEASES_LEVEL}. */
     sealed interface LeaseOperation extends Operation permits GrantLease, RevokeLease, KeepLeases, LeaseTime {}

@@ -27,6 +27,11 @@ public final class OperationText {
             case Operation.KeepLeases keep -> "renew " + keep.ids().size() + " leases";
             case Operation.LeaseTime time -> "lease time " + time.time() + " ms";
             case Operation.OnBehalf(Principal principal, Operation inner) -> of(inner) + " for " + user(principal);
+            case Operation.OpenClientSession open -> "open client session, " + of(open.lease());
+            case Operation.SessionWrite attempt ->
+                (attempt.lease() == null ? "" : of(attempt.lease()) + ", ") + of(attempt.write()) + " as write "
+                        + attempt.id().sequence() + " of client session "
+                        + Long.toHexString(attempt.id().session());
             case Operation.SwitchAuth(boolean on) -> (on ? "enable" : "disable") + " authentication";
             case Operation.AddUser add -> "add user " + add.name();
             case Operation.DeleteUser(String name) -> "delete user " + name;

@@ -24,6 +24,7 @@ import dev.paxoskv.node.statemachine.command.Operation.GrantPermission;
 import dev.paxoskv.node.statemachine.command.Operation.GrantRole;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseOperation;
 import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
+import dev.paxoskv.node.statemachine.command.Operation.OpenClientSession;
 import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.QuotaOperation;
@@ -32,6 +33,7 @@ import dev.paxoskv.node.statemachine.command.Operation.RemoveClass;
 import dev.paxoskv.node.statemachine.command.Operation.RemoveQuota;
 import dev.paxoskv.node.statemachine.command.Operation.RevokePermission;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeRole;
+import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Operation.SetClass;
 import dev.paxoskv.node.statemachine.command.Operation.SetFence;
 import dev.paxoskv.node.statemachine.command.Operation.SetQuota;
@@ -69,6 +71,8 @@ public final class OperationValidator {
             case Txn txn -> checkTxn(txn, limits);
             case GrantLease grant -> grant.ttl() > MAX_TTL ? ErrorCode.LEASE_TTL_TOO_LARGE : null;
             case OnBehalf(Principal _, Operation inner) -> check(inner, limits);
+            case OpenClientSession open -> check(open.lease(), limits);
+            case SessionWrite attempt -> checkAttempt(attempt, limits);
             case AuthOperation auth -> checkNames(auth);
             case QuotaOperation quota -> check(quota);
             case SetClass(RequestClass rule) -> rule.problem() == null ? null : ErrorCode.INVALID_CLASS;
@@ -106,6 +110,10 @@ public final class OperationValidator {
      */
     public static @Nullable ErrorCode checkLevel(Operation operation, int featureLevel) {
         return switch (operation) {
+            case OpenClientSession _, OnBehalf(Principal _, OpenClientSession _)
+            when featureLevel < FeatureLevel.CLIENT_SESSIONS.number() -> ErrorCode.SESSIONS_UNAVAILABLE;
+            case SessionWrite _, OnBehalf(Principal _, SessionWrite _)
+            when featureLevel < FeatureLevel.CLIENT_SESSIONS.number() -> ErrorCode.SESSION_ENDED;
             case FollowOperation _, OnBehalf(Principal _, FollowOperation _)
             when featureLevel < Limits.FOLLOW_LEVEL -> ErrorCode.NOT_FOLLOWING;
             case SetFence _, OnBehalf(Principal _, SetFence _)
@@ -133,6 +141,14 @@ public final class OperationValidator {
                 maxKeys < 0 || maxBytes < 0 || maxKeys + maxBytes == 0 ? ErrorCode.INVALID_QUOTA : null;
             case RemoveQuota _ -> null;
         };
+    }
+
+    private static @Nullable ErrorCode checkAttempt(SessionWrite attempt, Limits limits) {
+        if (!attempt.id().isValid()) {
+            return ErrorCode.INVALID_REQUEST_ID;
+        }
+        ErrorCode error = attempt.lease() == null ? null : check(attempt.lease(), limits);
+        return error == null ? check(attempt.write(), limits) : error;
     }
 
     private static @Nullable ErrorCode checkNames(AuthOperation operation) {

@@ -102,6 +102,14 @@ public sealed interface Reply {
     /** The reply to a {@link FollowOperation}. */
     record FollowReply(long revision) implements Reply {}
 
+    /**
+     * The final reply to an {@link Operation.SessionWrite}. A plain {@link Failure} instead concerns only one attempt.
+     *
+     * @param result the reply of the write, which may be a failure
+     * @param repeated whether an earlier attempt has executed the write, so that this one changed nothing
+     */
+    record StoredReply(long revision, Reply result, boolean repeated) implements Reply {}
+
     /** The error of a command that changed nothing. */
     record Failure(ErrorCode code, long revision) implements Reply {}
 }

@@ -13,6 +13,7 @@ import dev.paxoskv.node.statemachine.command.Reply.PutReply;
 import dev.paxoskv.node.statemachine.command.Reply.QuotaReply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.SessionReply;
+import dev.paxoskv.node.statemachine.command.Reply.StoredReply;
 import dev.paxoskv.node.statemachine.command.Reply.TokenReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import dev.paxoskv.node.statemachine.store.BinaryReader;
@@ -42,6 +43,7 @@ public final class ReplyCodec {
     private static final int CLASS = 12;
     private static final int FOLLOW = 13;
     private static final int FENCE = 14;
+    private static final int STORED = 15;
 
     private ReplyCodec() {}
 
@@ -63,6 +65,8 @@ public final class ReplyCodec {
                 out.putByte(TXN).putVarint(revision).putByte(succeeded ? 1 : 0).putVarint(responses.size());
                 responses.forEach(response -> write(out, response));
             }
+            case StoredReply(long revision, Reply result, boolean repeated) ->
+                write(out.putByte(STORED).putVarint(revision).putByte(repeated ? 1 : 0), result);
             case CompactReply(long revision) -> out.putByte(COMPACT).putVarint(revision);
             case TokenReply(long revision) -> out.putByte(TOKEN).putVarint(revision);
             case SessionReply(long revision, long session, long memberId, long incarnation) ->
@@ -88,15 +92,20 @@ public final class ReplyCodec {
     }
 
     public static Reply read(BinaryReader in) {
-        return read(in, 0);
+        int kind = in.getByte();
+        if (kind != STORED) {
+            return read(in, kind, 0);
+        }
+        long revision = in.getVarint();
+        boolean repeated = in.getByte() == 1;
+        return new StoredReply(revision, read(in, in.getByte(), 0), repeated);
     }
 
     /** @param depth the number of transactions around the reply */
-    private static Reply read(BinaryReader in, int depth) {
+    private static Reply read(BinaryReader in, int kind, int depth) {
         if (depth > Txn.MAX_DEPTH) {
             throw in.damaged("replies nested too deeply");
         }
-        int kind = in.getByte();
         long revision = in.getVarint();
         return switch (kind) {
             case PUT -> new PutReply(revision, firstOf(readEntries(in)));
@@ -128,7 +137,7 @@ public final class ReplyCodec {
         int size = in.getCount();
         List<Reply> responses = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
-            responses.add(read(in, depth));
+            responses.add(read(in, in.getByte(), depth));
         }
         return new TxnReply(revision, succeeded, responses);
     }

@@ -12,6 +12,7 @@ import dev.paxoskv.node.statemachine.command.Reply.PutReply;
 import dev.paxoskv.node.statemachine.command.Reply.QuotaReply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.SessionReply;
+import dev.paxoskv.node.statemachine.command.Reply.StoredReply;
 import dev.paxoskv.node.statemachine.command.Reply.TokenReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class ReplySize {
             case DeleteReply delete -> REPLY_BYTES + of(delete.previous());
             case RangeReply range -> REPLY_BYTES + of(range.kvs());
             case TxnReply txn -> REPLY_BYTES + ofAll(txn.responses());
+            case StoredReply stored -> of(stored.result());
             case LeaseReply lease ->
                 REPLY_BYTES + (long) Long.BYTES * lease.ttls().size();
             case CompactReply _,

@@ -15,6 +15,7 @@ public record WriteResult(long revision, boolean succeeded) {
     public static WriteResult of(Reply reply) {
         return switch (reply) {
             case Reply.Failure(ErrorCode code, long revision) -> new WriteResult(revision, false);
+            case Reply.StoredReply stored -> of(stored.result());
             case Reply.TxnReply txn -> new WriteResult(txn.revision(), txn.succeeded());
             case Reply.PutReply put -> new WriteResult(put.revision(), true);
             case Reply.DeleteReply delete -> new WriteResult(delete.revision(), true);

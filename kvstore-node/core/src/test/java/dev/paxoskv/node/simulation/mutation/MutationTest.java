@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.simulation.ClaimSeed;
 import dev.paxoskv.node.simulation.PeacefulSeed;
+import dev.paxoskv.node.simulation.RetrySeed;
 import dev.paxoskv.node.simulation.Seed;
 import dev.paxoskv.node.simulation.Simulation;
 import dev.paxoskv.node.simulation.Violation;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -168,6 +170,18 @@ class MutationTest {
                 defect.firstSeed(),
                 new ClaimSeed(),
                 new PatchedCore(defect.patches()).create(ClaimSeed.class, LongFunction.class)::apply);
+    }
+
+    @Test
+    void findsDefectsOfClientSessions() {
+        for (MembershipDefects.Defect defect : RetryDefects.all()) {
+            search(
+                    defect.name(),
+                    defect.rule(),
+                    defect.firstSeed(),
+                    new RetrySeed(),
+                    new PatchedCore(defect.patches()).create(RetrySeed.class, LongFunction.class)::apply);
+        }
     }
 
     static void search(String name, String source, long first, LongFunction<String> intact, LongFunction<?> run) {

@@ -12,7 +12,10 @@ class PatchesTest {
     @Test
     void eachDefectFitsTheSource() {
         Stream<Defect> defects = Stream.of(
-                        MutationTest.sourceDefects(), MutationTest.peaceDefects(), MutationTest.claimDefects())
+                        MutationTest.sourceDefects(),
+                        MutationTest.peaceDefects(),
+                        MutationTest.claimDefects(),
+                        RetryDefects.all().stream())
                 .flatMap(some -> some);
 
         assertThat(defects)

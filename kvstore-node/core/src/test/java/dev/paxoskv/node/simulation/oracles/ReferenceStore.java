@@ -4,6 +4,7 @@ import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.simulation.clients.Operations.ClientWrite;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -77,6 +78,14 @@ public final class ReferenceStore {
             }
         });
         return changed;
+    }
+
+    /** The revisions at which a key got a value. */
+    public List<Long> revisionsOf(String key, String value) {
+        return values.getOrDefault(key, new TreeMap<>()).entrySet().stream()
+                .filter(version -> value.equals(version.getValue().text()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The result of a write; null if it was never applied. */

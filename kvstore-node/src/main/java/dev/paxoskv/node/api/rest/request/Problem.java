@@ -212,6 +212,11 @@ public record Problem(int status, String code, String detail, Effect effect) {
                     COPY_DIFFERS -> badRequest(code.message());
             case FENCED, FENCE_UNAVAILABLE -> none(503, "not_serving", code.message());
             case INVALID_FENCE -> badRequest(code.message());
+            case SESSIONS_UNAVAILABLE -> none(503, name, code.message());
+            case SESSION_ENDED, RESULT_RELEASED -> new Problem(410, name, code.message(), Effect.UNKNOWN);
+            case SESSION_FULL -> none(429, name, code.message());
+            case SEQUENCE_REUSED -> none(422, name, code.message());
+            case INVALID_REQUEST_ID -> badRequest(code.message());
             case TOKEN_CONFLICT -> none(409, name, code.message());
             case AUTH_UNAVAILABLE -> none(503, name, code.message());
             case AUTH_NOT_ENABLED -> none(409, name, "authentication is disabled: no login is needed");

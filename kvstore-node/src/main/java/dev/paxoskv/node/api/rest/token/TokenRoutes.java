@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest.token;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.paxoskv.node.api.rest.request.ChunkedAnswer;
 import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.OnceHeader;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.api.rest.request.Utf8;
@@ -54,6 +55,7 @@ public record TokenRoutes(Services services) {
     public void write(Exchange exchange) {
         exchange.readBody(services.largestRequest().bytes(), value -> {
             RequestTarget target = exchange.target();
+            OnceHeader.read(exchange, target);
             byte[] key = target.pathAfter(KEY);
             if (key.length == 0) {
                 throw Problem.invalid("key is required: PUT /kvstore/KEY?token=N");

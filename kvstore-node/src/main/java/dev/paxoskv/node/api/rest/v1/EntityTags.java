@@ -41,7 +41,7 @@ final class EntityTags {
     static Precondition forWrite(MultiMap headers, byte[] key) {
         if (headers.contains("Idempotency-Key")) { // not ignored, because its clients rely on it when they retry
             throw Problem.invalid("Idempotency-Key is not supported;"
-                    + " send If-Match with the ETag of the key, then a retry cannot write twice");
+                    + " send If-Match with the ETag of the key, or X-KV-Once, then a retry cannot write twice");
         }
         List<Compare> conditions = new ArrayList<>();
         List<List<Long>> alternatives = new ArrayList<>();

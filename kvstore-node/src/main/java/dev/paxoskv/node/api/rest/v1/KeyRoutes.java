@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.rest.v1;
 
 import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.OnceHeader;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
@@ -76,7 +77,9 @@ public record KeyRoutes(Services services) {
     /** Writes a key. */
     public void put(Exchange exchange) {
         exchange.readBody(services.largestRequest().bytes(), value -> {
-            RequestTarget target = exchange.target().requireOnly(RequestTarget.KEY_BASE64, "lease", "ttl");
+            RequestTarget target =
+                    exchange.target().requireOnly(RequestTarget.KEY_BASE64, "lease", "ttl", OnceHeader.PARAMETER);
+            OnceHeader.read(exchange, target);
             byte[] key = key(target);
             Precondition precondition = EntityTags.forWrite(exchange.request().headers(), key);
             String id = target.text("lease");
@@ -109,7 +112,9 @@ public record KeyRoutes(Services services) {
 
     /** Deletes a key. */
     public void delete(Exchange exchange) {
-        byte[] key = key(exchange.target().requireOnly(RequestTarget.KEY_BASE64));
+        RequestTarget target = exchange.target().requireOnly(RequestTarget.KEY_BASE64, OnceHeader.PARAMETER);
+        OnceHeader.read(exchange, target);
+        byte[] key = key(target);
         Precondition precondition = EntityTags.forWrite(exchange.request().headers(), key);
         whenWritten(exchange, services.keyValues().delete(exchange.context(), key, precondition), deletion -> {
             requireSuccess(exchange, deletion);

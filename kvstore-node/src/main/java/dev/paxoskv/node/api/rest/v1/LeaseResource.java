@@ -48,12 +48,14 @@ public class LeaseResource {
     public CompletionStage<RestResponse<Granted>> grant(RoutingContext http, Grant body) {
         long ttl = Parameters.seconds("ttl", body.ttl(), 1);
         long id = body.id().isEmpty() ? 0 : Parameters.leaseId("id", body.id());
-        return leases.grant(context(http), id, ttl).thenApply(lease -> {
-            Granted granted = new Granted(Parameters.hex(lease.id()), lease.ttl());
-            return RestResponse.ResponseBuilder.create(RestResponse.Status.CREATED, granted)
-                    .header("Location", "/api/v1/leases/" + granted.id())
-                    .build();
-        });
+        return leases.grant(context(http), id, ttl).thenApply(LeaseResource::created);
+    }
+
+    static RestResponse<Granted> created(Leases.Granted lease) {
+        Granted granted = new Granted(Parameters.hex(lease.id()), lease.ttl());
+        return RestResponse.ResponseBuilder.create(RestResponse.Status.CREATED, granted)
+                .header("Location", "/api/v1/leases/" + granted.id())
+                .build();
     }
 
     /** Lists all leases. */

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.v1;
 
+import dev.paxoskv.node.api.rest.request.OnceHeader;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
@@ -55,7 +56,7 @@ final class ListRequest {
 
     /** Parses the parameters of a deletion. The range is required, so that a misspelled parameter does not delete all keys. */
     static DeleteRange delete(RequestTarget target) {
-        target.requireOnly("prefix", "start", "end");
+        target.requireOnly("prefix", "start", "end", OnceHeader.PARAMETER);
         boolean prefixed = isGiven(target.bytes("prefix"));
         boolean bounded = isGiven(target.bytes("start")) && isGiven(target.bytes("end"));
         if (!prefixed && !bounded) {

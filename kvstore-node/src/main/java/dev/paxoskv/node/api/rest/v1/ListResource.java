@@ -6,6 +6,7 @@ import dev.paxoskv.client.model.DeleteResult;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.OnceHeader;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
 import dev.paxoskv.node.service.RangePage;
 import dev.paxoskv.node.service.Services;
@@ -82,8 +83,10 @@ public class ListResource {
     @DELETE
     @Measured("delete_range")
     public CompletionStage<DeleteResult> delete(RoutingContext http) {
+        RequestTarget target = Exchange.of(http).target();
+        OnceHeader.read(Exchange.of(http), target);
         return services.keyValues()
-                .write(context(http), ListRequest.delete(Exchange.of(http).target()))
+                .write(context(http), ListRequest.delete(target))
                 .thenApply(reply -> new DeleteResult(((DeleteReply) reply).deleted(), reply.revision()));
     }
 }

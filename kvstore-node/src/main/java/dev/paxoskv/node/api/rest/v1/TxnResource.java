@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest.v1;
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Measured;
+import dev.paxoskv.node.api.rest.request.OnceHeader;
 import dev.paxoskv.node.api.rest.request.ResourceFilters;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.KeyValues;
@@ -34,14 +35,15 @@ public class TxnResource {
     @Measured("txn")
     public CompletionStage<byte[]> run(RoutingContext http, byte[] body) {
         Exchange exchange = Exchange.of(http);
-        exchange.target().requireOnly();
+        boolean inSession = OnceHeader.read(exchange, exchange.target().requireOnly(OnceHeader.PARAMETER));
 
         Txn txn = TxnJson.parse(body, maxOperations);
-        if (txn.isReadOnly()) {
+        boolean isRead = txn.isReadOnly() && !inSession;
+        if (isRead) {
             exchange.onlyReads();
         }
         // the state machine limits the reply of a write, and the write has already taken effect
-        int maxBytes = txn.isReadOnly() ? MemoryLimits.forJson() : Integer.MAX_VALUE;
+        int maxBytes = isRead ? MemoryLimits.forJson() : Integer.MAX_VALUE;
         return keyValues.txn(
                 exchange.context(), txn, Consistency.LINEARIZABLE, reply -> TxnJson.write(txn, reply, maxBytes));
     }
