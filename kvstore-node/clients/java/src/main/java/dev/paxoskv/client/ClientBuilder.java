@@ -25,6 +25,7 @@ public final class ClientBuilder {
     private Duration timeout = Duration.ofSeconds(15);
     private Duration retryTime = Duration.ofSeconds(15);
     private @Nullable Duration callTimeout;
+    private boolean exactlyOnce;
     private Supplier<Login> login = () -> Login.NONE;
     private @Nullable Path authorities;
     private @Nullable Path certificate;
@@ -62,6 +63,16 @@ public final class ClientBuilder {
                 time.compareTo(LONGEST) <= 0 && !time.isNegative(),
                 "the time for retries must be from 0 to 1 day (got " + time + ")");
         retryTime = time;
+        return this;
+    }
+
+    /**
+     * Retries each put, delete and transaction until it has a result. It takes effect once, and returns the result of that
+     * execution. Its outcome is unknown only if the call ends first, or a retry is rejected, as after the end of the client's
+     * session. The first write opens that session, which has a lease, and raises the cluster to feature level 17.
+     */
+    public ClientBuilder exactlyOnce() {
+        exactlyOnce = true;
         return this;
     }
 
@@ -116,7 +127,8 @@ public final class ClientBuilder {
                 "an endpoint with http:// would ignore the TLS settings; write https://");
         Supplier<SSLSocketFactory> tls = nodes.stream().anyMatch(Endpoints::isSecure) ? tls(hasFiles) : null;
         RestClient rest = new RestClient(connections(tls, login, timeout), nodes, Terms.LIBRARY).retrying(retryTime);
-        return new PaxosKvClient(callTimeout == null ? rest : rest.within(callTimeout));
+        RestClient limited = callTimeout == null ? rest : rest.within(callTimeout);
+        return new PaxosKvClient(exactlyOnce ? limited.exactlyOnce() : limited);
     }
 
     private Supplier<SSLSocketFactory> tls(boolean hasFiles) {

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
  * <p>Requests block, are linearizable unless they ask for a stale read, and move to the next endpoint if one fails. A write is
  * sent again only if it certainly had no effect. Otherwise it throws an {@link UnknownOutcomeException}. Each request can throw
  * an {@link UnavailableException} or another {@link PaxosKvException}. An interrupt ends a request with one of the first two,
- * and the thread stays interrupted.
+ * and the thread stays interrupted. With {@link ClientBuilder#exactlyOnce}, writes are also retried after a lost response.
  */
 public final class PaxosKvClient implements AutoCloseable {
 
@@ -263,7 +263,7 @@ public final class PaxosKvClient implements AutoCloseable {
 
     /**
      * Closes the watches, copies, held leases, locks and connections, within 7 seconds. Owners of locks are told first. Later
-     * requests throw an {@link IllegalStateException}.
+     * requests throw an {@link IllegalStateException}. The session of exactly-once writes can take 2 seconds more.
      */
     @Override
     public void close() {

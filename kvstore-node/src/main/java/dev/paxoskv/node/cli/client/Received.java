@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.Layout;
 import dev.paxoskv.client.internal.wire.Wire;
 import java.util.ArrayList;
@@ -29,8 +30,13 @@ public record Received<T>(T value, ObjectNode json) {
 
     /** Calls a method of the public API that sends one request. */
     public static <T> Received<T> from(EndpointOptions endpoints, Function<PaxosKvClient, T> method) {
+        return from(endpoints.connect(), method);
+    }
+
+    /** The same with a client, which it closes. */
+    public static <T> Received<T> from(RestClient rest, Function<PaxosKvClient, T> method) {
         List<Answer> answers = new ArrayList<>();
-        try (PaxosKvClient client = PaxosKvClient.over(endpoints.connect().observed(answers::add))) {
+        try (PaxosKvClient client = PaxosKvClient.over(rest.observed(answers::add))) {
             T value = method.apply(client);
             return new Received<>(
                     value, (ObjectNode) Wire.tree(answers.getLast().body()));

@@ -52,6 +52,9 @@ public final class DelCommand extends ClientCommand {
     @Mixin
     private Output output = new Output();
 
+    @Mixin
+    private ExactlyOnceOption once = new ExactlyOnceOption();
+
     public DelCommand(Console console) {
         super(console);
     }
@@ -64,7 +67,7 @@ public final class DelCommand extends ClientCommand {
         if (dryRun) {
             throw new CommandFailure(ExitCode.USAGE, "--dry-run needs --prefix; 'paxoskv get' shows a single key");
         }
-        try (RestClient client = endpoints.connect()) {
+        try (RestClient client = once.connect(endpoints)) {
             Answer answer =
                     client.send(KeyCalls.ifRevision(KeyArgument.calls(key).delete(), revision));
             print(answer.header("X-KV-Revision"));
@@ -83,7 +86,8 @@ public final class DelCommand extends ClientCommand {
         if (dryRun) {
             return listPrefix();
         }
-        Received<DeleteResult> result = Received.from(endpoints, client -> client.deleteAll(Keys.prefix(key)));
+        Received<DeleteResult> result =
+                Received.from(once.connect(endpoints), client -> client.deleteAll(Keys.prefix(key)));
         String deletedAt = Long.toString(result.value().revision());
         String text = "deleted " + result.value().deleted() + " keys at revision " + deletedAt;
         output.print(console, text, deletedAt, result::json);

@@ -61,6 +61,9 @@ public final class PutCommand extends ClientCommand {
     @Mixin
     private Output output = new Output();
 
+    @Mixin
+    private ExactlyOnceOption once = new ExactlyOnceOption();
+
     public PutCommand(Console console) {
         super(console);
     }
@@ -68,7 +71,7 @@ public final class PutCommand extends ClientCommand {
     @Override
     public Integer call() {
         byte[] bytes = valueBytes();
-        try (RestClient client = endpoints.connect()) {
+        try (RestClient client = once.connect(endpoints)) {
             Call call = KeyCalls.expiring(KeyArgument.calls(key).put(bytes), expiry.lease, expiry.ttl);
             print(client.send(condition.addTo(call)));
         }

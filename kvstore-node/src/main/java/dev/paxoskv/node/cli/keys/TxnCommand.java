@@ -19,6 +19,7 @@ import dev.paxoskv.node.cli.common.TextInput;
 import java.io.IOException;
 import java.io.StringReader;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv txn FILE}: runs a transaction of conditions and operations, in the format of REST v1. */
@@ -46,6 +47,9 @@ public final class TxnCommand extends ClientCommand {
     @Parameters(paramLabel = "FILE", description = "The file with the transaction; '-' reads standard input.")
     private String file = "";
 
+    @Mixin
+    private ExactlyOnceOption once = new ExactlyOnceOption();
+
     public TxnCommand(Console console) {
         super(console);
     }
@@ -53,7 +57,7 @@ public final class TxnCommand extends ClientCommand {
     @Override
     public Integer call() {
         byte[] body = read();
-        try (RestClient client = endpoints.connect()) {
+        try (RestClient client = once.connect(endpoints)) {
             Answer answer = client.send(KeyCalls.txn(body));
             Received<TxnResult> result = Received.of(answer, TxnResult.class);
             console.out().println(result.json());

@@ -25,6 +25,8 @@ public record Call(String method, String target, byte[] body, Map<String, String
         HEDGED,
         /** A change that does no harm if it is executed twice, or late. */
         REPEATABLE,
+        /** A change in a client session, which the cluster executes once, however often it is sent. */
+        NUMBERED,
         /** A change that is sent again only if it was certainly not executed. */
         WRITE
     }

@@ -1,5 +1,6 @@
 package dev.paxoskv.client.internal.http;
 
+import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +18,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A read is hedged, and is retried when a connection fails, a response breaks off or the node cannot serve. A write is retried only if it
  * was certainly not executed: the node did not get all of it, or says so. Its conditions play no part, because a condition can
  * hold again after the write, and a retry that fails on its condition does not show whose write has won.
+ *
+ * <p>A numbered write is hedged and retried like a read. Once an attempt may have been executed, only the stored result
+ * settles its outcome, and any other end leaves it unknown.
  */
 final class Failover {
     private static final Set<String> OVERLOADED = Set.of("overloaded", "too_many_requests");
 
     private final RestClient client;
+    private final Supplier<Call> calls;
     private final Call call;
     private final boolean retries;
     private final Deadline deadline;
@@ -29,15 +35,47 @@ final class Failover {
     private boolean mayBeExecuted;
     private long slowestRejection;
 
-    Failover(RestClient client, Call call) {
+    /** Takes the request for each attempt from a supplier, in the thread of the caller. Only its headers may change. */
+    Failover(RestClient client, Supplier<Call> calls, Deadline deadline) {
         this.client = client;
-        this.call = call;
+        this.calls = calls;
+        this.deadline = deadline;
+        call = calls.get();
         retries = client.limits().retryTime() != null;
-        deadline = new Deadline(client.limits());
         rejections = new Rejections(client);
     }
 
     Answer run() {
+        Answer answer;
+        try {
+            answer = sendToCurrentCluster();
+        } catch (RuntimeException e) {
+            throw isInDoubt() ? unknown(e) : e;
+        }
+        if (isInDoubt() && !SessionCalls.isResult(answer)) {
+            Problem problem = Problem.of(answer);
+            throw unknown(new PaxosKvException(problem.summary(), problem.status(), problem.code()));
+        }
+        return answer;
+    }
+
+    private boolean isNumbered() {
+        return call.effect() == Call.Effect.NUMBERED;
+    }
+
+    private boolean isInDoubt() {
+        return isNumbered() && mayBeExecuted;
+    }
+
+    private static UnknownOutcomeException unknown(RuntimeException cause) {
+        return new UnknownOutcomeException(
+                "the outcome of the write is unknown: " + cause.getMessage(),
+                0,
+                cause instanceof PaxosKvException known ? known.code() : "",
+                cause);
+    }
+
+    private Answer sendToCurrentCluster() {
         String cluster = client.routes().cluster();
         Answer answer = send();
         if (answer == null && isReplaced()) {
@@ -61,8 +99,9 @@ final class Failover {
     }
 
     private @Nullable Answer send() {
-        Call bound = client.routes().forCluster(call);
-        if (mayHedge() && !client.routes().isSingle()) {
+        String cluster = client.routes().cluster();
+        Supplier<Call> bound = () -> Routes.forCluster(calls.get(), cluster);
+        if ((mayHedge() || (isNumbered() && !isBulk())) && !client.routes().isSingle()) {
             return hedge(bound);
         }
         Backoff backoff = new Backoff();
@@ -81,8 +120,9 @@ final class Failover {
         return deadline.leftForRetries() > 0 && !client.isStopped() && !isReplaced();
     }
 
-    private @Nullable Answer hedge(Call bound) {
-        try (Race race = new Race(client, bound, deadline, client.routes()::all)) {
+    private @Nullable Answer hedge(Supplier<Call> bound) {
+        Race race = new Race(client, bound, deadline, client.routes()::all);
+        try (race) {
             race.repeat();
             for (Attempt attempt = race.next(); attempt != null; attempt = race.next()) {
                 Answer answer = judge(attempt);
@@ -91,10 +131,12 @@ final class Failover {
                 }
             }
             return null;
+        } finally {
+            mayBeExecuted |= race.hasOpenAttempts();
         }
     }
 
-    private @Nullable Answer round(Call bound, boolean first) {
+    private @Nullable Answer round(Supplier<Call> bound, boolean first) {
         Round round = new Round(client, rejections);
         while (first ? !isReplaced() : mayRetry()) {
             Route route = round.next(deadline, mayRetry());
@@ -120,6 +162,7 @@ final class Failover {
     /** A retry that the deadline cuts short would make a certain outcome unknown. */
     private boolean isTooLate(Round round) {
         return !mayHedge()
+                && !isInDoubt()
                 && slowestRejection > 0
                 && deadline.left() < client.stepNanos() + (round.isReady() ? 0 : slowestRejection);
     }
@@ -130,15 +173,22 @@ final class Failover {
     }
 
     /** The timeouts of a socket cannot keep a strict limit, so only that needs another thread. */
-    private @Nullable Attempt attempt(Route route, Call bound) {
+    private @Nullable Attempt attempt(Route route, Supplier<Call> bound) {
+        RestClient used = leavingTimeForRetry();
         if (client.limits().strict() == null) {
             Duration left =
                     Duration.ofNanos(deadline.left()).minus(client.limits().hold());
-            return (isBulk() ? client : client.hurried(left)).attempt(route, bound, deadline::extend);
+            return (isBulk() ? used : used.hurried(left)).attempt(route, bound.get(), deadline::extend);
         }
-        try (Race race = new Race(client, bound, deadline, () -> List.of(route))) {
+        try (Race race = new Race(used, bound, deadline, () -> List.of(route))) {
             return race.next();
         }
+    }
+
+    /** A numbered write that is not hedged must not wait all its time for a response that is lost. */
+    private RestClient leavingTimeForRetry() {
+        long half = client.callLimit().toNanos() / 2;
+        return isNumbered() && deadline.leftForRetries() > half ? client.hurried(Duration.ofNanos(half)) : client;
     }
 
     /** Returns the answer for the caller, or null if another attempt may follow. */
@@ -149,7 +199,7 @@ final class Failover {
                 throw new IOException("it " + Answer.FOREIGN);
             }
             Problem problem = answer.isSuccess() ? null : Problem.of(answer);
-            if (problem == null || !isUnavailable(problem)) {
+            if (problem == null || !(isNumbered() ? isWorthRepeating(answer, problem) : isUnavailable(problem))) {
                 remember(attempt, answer);
                 return answer;
             }
@@ -172,6 +222,15 @@ final class Failover {
             }
         }
         return null;
+    }
+
+    private boolean isWorthRepeating(Answer answer, Problem problem) {
+        return !SessionCalls.isResult(answer)
+                && switch (problem.code()) {
+                    case SessionCalls.ENDED, "result_released" -> false;
+                    case "invalid_token" -> mayBeExecuted;
+                    default -> problem.status() == 429 || problem.mayBeExecuted() || isUnavailable(problem);
+                };
     }
 
     private boolean isUnavailable(Problem problem) {

@@ -33,7 +33,7 @@ final class Race implements AutoCloseable {
             task -> Daemons.create("paxoskv-request", task));
 
     private final RestClient client;
-    private final Call call;
+    private final Supplier<Call> calls;
     private final Deadline deadline;
     private final Supplier<List<Route>> routes;
     private final Map<Route, Future<?>> running = new LinkedHashMap<>();
@@ -46,9 +46,9 @@ final class Race implements AutoCloseable {
     private boolean repeating;
     private boolean impatient;
 
-    Race(RestClient client, Call call, Deadline deadline, Supplier<List<Route>> routes) {
+    Race(RestClient client, Supplier<Call> calls, Deadline deadline, Supplier<List<Route>> routes) {
         this.client = client;
-        this.call = call;
+        this.calls = calls;
         this.deadline = deadline;
         this.routes = routes;
     }
@@ -61,6 +61,11 @@ final class Race implements AutoCloseable {
     /** Gives up one step after the last member was asked. */
     void hurry() {
         impatient = true;
+    }
+
+    /** Whether attempts were started that {@link #next} has not returned. */
+    boolean hasOpenAttempts() {
+        return !running.isEmpty();
     }
 
     /** Returns the next attempt that ends, or null if there is none. At the deadline, all open attempts fail. */
@@ -110,6 +115,7 @@ final class Race implements AutoCloseable {
         lastStart = System.nanoTime();
         nextStart = lastStart + hold + client.stepNanos();
         round.add(route);
+        Call call = calls.get();
         running.put(route, THREADS.submit(() -> finished.add(client.attempt(route, call, this::progressed))));
     }
 

@@ -29,6 +29,7 @@ public final class RestClient implements AutoCloseable {
     private final Routes routes;
     private final Limits limits;
     private final Consumer<Answer> observer;
+    private final @Nullable SessionWrites session;
 
     /**
      * Creates a client that tries each endpoint once for a request, because nodes themselves wait for a new leader.
@@ -45,18 +46,20 @@ public final class RestClient implements AutoCloseable {
         this.terms = terms;
         this.limits = new Limits(pool.timeout(), null, null, Duration.ZERO);
         this.observer = answer -> {};
+        this.session = null;
     }
 
-    private RestClient(RestClient base, Limits limits, Consumer<Answer> observer) {
+    private RestClient(RestClient base, Limits limits, Consumer<Answer> observer, @Nullable SessionWrites session) {
         this.pool = base.pool;
         this.routes = base.routes;
         this.terms = base.terms;
         this.limits = limits;
         this.observer = observer;
+        this.session = session;
     }
 
     private RestClient with(Duration timeout, @Nullable Duration retryTime, @Nullable Duration strict, Duration hold) {
-        return new RestClient(this, new Limits(timeout, retryTime, strict, hold), observer);
+        return new RestClient(this, new Limits(timeout, retryTime, strict, hold), observer, session);
     }
 
     /** Shortens the timeout, and tries each endpoint once. It is for callers that have a deadline and repeat requests. */
@@ -85,7 +88,12 @@ public final class RestClient implements AutoCloseable {
 
     /** Shows the final response to each request to an observer, in the thread of the request. */
     public RestClient observed(Consumer<Answer> changed) {
-        return new RestClient(this, limits, changed);
+        return new RestClient(this, limits, changed, session);
+    }
+
+    /** Sends puts, deletes and transactions in a new client session, which ends when the returned view is closed. */
+    public RestClient exactlyOnce() {
+        return new RestClient(this, limits, observer, new SessionWrites(callLimit()));
     }
 
     public Duration timeout() {
@@ -128,7 +136,9 @@ public final class RestClient implements AutoCloseable {
      */
     public Answer answer(Call call) {
         requireOpen();
-        Answer answer = new Failover(this, call).run();
+        Answer answer = session != null && SessionCalls.covers(call)
+                ? session.send(this, call)
+                : new Failover(this, () -> call, new Deadline(limits)).run();
         observer.accept(answer);
         return answer;
     }
@@ -244,6 +254,9 @@ public final class RestClient implements AutoCloseable {
     /** Closes all connections. Requests in progress fail. */
     @Override
     public void close() {
+        if (session != null) {
+            session.close(this);
+        }
         pool.close();
     }
 }

@@ -57,7 +57,7 @@ final class Round {
 
     private @Nullable Route probe(Deadline deadline, boolean hurries) {
         Route unready = null;
-        try (Race race = new Race(client, ClusterCalls.NODE_READY, deadline, this::untried)) {
+        try (Race race = new Race(client, () -> ClusterCalls.NODE_READY, deadline, this::untried)) {
             if (hurries) {
                 race.hurry();
             }

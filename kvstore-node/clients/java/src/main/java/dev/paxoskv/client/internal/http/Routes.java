@@ -136,7 +136,11 @@ final class Routes {
     }
 
     /** Returns a request that nodes of other clusters reject. */
-    synchronized Call forCluster(Call call) {
+    Call forCluster(Call call) {
+        return forCluster(call, cluster());
+    }
+
+    static Call forCluster(Call call, String cluster) {
         return call.header(CLUSTER_HEADER, cluster.isEmpty() ? "*" : cluster);
     }
 
