@@ -220,6 +220,10 @@ class Change:
     """The second in which the revision was written; None if that is unknown."""
     ends_revision: bool = field(default=True, compare=False, repr=False)
     """False if more changes of the same revision follow in a watch."""
+    user: str | None = field(default=None, compare=False, repr=False)
+    """In a history, who made the change; None if the store does not know that, or the client may not."""
+    lease_expired: bool = field(default=False, compare=False, repr=False)
+    """In a history, whether the store knows that the expiry of a lease deleted the key."""
 
     @property
     def key(self) -> str:
@@ -319,7 +323,8 @@ def _match_of_json(item: dict[str, str]) -> Match:
 
 def _version_of_json(item: dict[str, str], key: bytes) -> Change:
     entry = None if item.get("deleted") else _entry_of_json(item, key)
-    return Change(int(item["mod_revision"]), key, entry, _time_of_json(item))
+    user, expired = item.get("user"), bool(item.get("lease_expired"))
+    return Change(int(item["mod_revision"]), key, entry, _time_of_json(item), user=user, lease_expired=expired)
 
 
 def _time_of_json(dated: dict[str, Any]) -> datetime | None:

@@ -25,7 +25,7 @@ class ManualTest(unittest.TestCase):
     def test_each_block_prints_what_its_comments_say(self) -> None:
         manual = (HERE.parents[2] / "src-docs/reference/python.md").read_text(encoding="utf-8")
         manual = manual.replace("localhost:4000,localhost:4001,localhost:4002", ENDPOINTS)
-        manual = manual.replace('"-2m"', "revision").replace('"5s"', '"60s"')  # the cluster is new, and may be slow
+        manual = manual.replace('"5s"', '"60s"')  # the cluster may be slow
         names: dict = {}
         for block in re.findall(r"(?s)```python\n(.*?)```", manual):
             with contextlib.redirect_stdout(io.StringIO()) as output:

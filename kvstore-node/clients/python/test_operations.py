@@ -90,6 +90,12 @@ class TxnTest(WithAnswers):
 
 
 class ReadTest(WithAnswers):
+    def test_a_history_names_the_authors_that_it_knows(self) -> None:
+        items = [{"mod_revision": "3", "deleted": True, **by} for by in ({"user": "ann"}, {"lease_expired": True}, {})]
+        self.node.fault = lambda method, path: ok({"revision": "9", "items": items})
+        authors = [(change.user, change.lease_expired) for change in self.client.history("k")]
+        self.assertEqual([("ann", False), (None, True), (None, False)], authors)
+
     def test_history_has_writes_and_deletions_from_all_pages(self) -> None:
         self.answer_with(
             ok({"revision": "7", "items": [{"mod_revision": "7", "deleted": True}], "cursor": "5"}),

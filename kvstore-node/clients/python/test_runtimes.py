@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 import os
+import queue
 import re
 import signal
 import subprocess
@@ -13,7 +14,7 @@ import unittest
 from contextlib import suppress
 from pathlib import Path
 
-from test_failover import WithMembers
+from test_failover import LIMIT, WithMembers
 from test_following import put
 from test_operations import ok
 
@@ -23,6 +24,10 @@ GREEN_PYTHON = os.environ.get("TEST_PYTHON", "")
 
 @unittest.skipUnless(hasattr(os, "fork"), "needs fork")
 class RuntimeTest(WithMembers):
+    def setUp(self) -> None:
+        super().setUp()
+        self.patch("_Failover._patience", lambda _: LIMIT)
+
     def test_threads(self) -> None:
         self.check(sys.executable, "threads")
 
@@ -32,6 +37,17 @@ class RuntimeTest(WithMembers):
             with self.subTest(runtime):
                 self.setUp()
                 self.check(GREEN_PYTHON, runtime)
+
+    def test_a_listener_is_kept_except_in_a_child_that_it_forks(self) -> None:
+        def child_has_listener() -> bool:
+            if not (child := os.fork()):
+                os._exit(copy._on_change is None)
+            return os.waitpid(child, 0)[1] == 0
+
+        found = queue.SimpleQueue()
+        copy = self.client.copy("", on_change=lambda changes: changes and found.put(child_has_listener()))
+        self.streams.get(timeout=LIMIT).emit(10, put("k"))
+        self.assertEqual((False, True), (found.get(timeout=LIMIT), child_has_listener()))
 
     def check(self, python: str, runtime: str) -> None:
         ids = itertools.count(1)

@@ -32,7 +32,8 @@ class SessionTest(WithMembers):
 
     def answer(self, method: str, path: str, headers: dict[str, str], body: bytes) -> Answer:
         if path == "/api/v1/sessions":
-            self.sessions[session := next(self.ids)] = {}
+            session = next(self.ids)
+            self.sessions[session] = {}
             return ok({"id": session})
         if "/leases/" in path:
             found = (self.sessions.pop if method == "DELETE" else self.sessions.get)(path.split("/")[4], None)
