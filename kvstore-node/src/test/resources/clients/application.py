@@ -1,10 +1,12 @@
-"""The application of the fault tests in Python. Application.java describes its tasks."""
+"""The application of the fault tests in Python. Application.java describes its tasks, and runtimes.py starts it."""
 
 from __future__ import annotations
 
 import os
+import select
 import sys
 import threading
+import time
 import traceback
 from pathlib import Path
 
@@ -12,6 +14,12 @@ from paxoskv import Client, Compacted, OutcomeUnknown, Unavailable
 
 ENDPOINTS, TIMEOUT, TTL = sys.argv[1], int(sys.argv[2]), int(sys.argv[3])
 FAILURES = {Compacted: "compacted", Unavailable: "unavailable", OutcomeUnknown: "unknown"}
+
+# A watch reports a change only when these copies have it too.
+COPIES: list = []
+
+# The client of 0.2.0 has no renewed leases, no on_loss and no shutdown.
+POLLS = not hasattr(Client, "lease")
 
 
 def connect() -> Client:
@@ -32,6 +40,24 @@ def work(client: Client, task: str, name: str) -> None:
             say(task, "lost" if lost else f"end {lock.revision}")
 
 
+def watch(client: Client, task: str, key: str, revision: int, slow: bool) -> None:
+    for change in client.watch(key, from_revision=revision):
+        for copy in COPIES:
+            assert copy.wait_for_revision(change.revision, 600) and copy.get(key).revision >= change.revision
+        say(task, f"change {change.revision}")
+        while slow and not Path("resume").exists():
+            time.sleep(0.1)
+
+
+def hold_and_poll(client: Client, task: str, verb: str, key: str) -> None:
+    name = key if verb == "lock" else f"leases/{os.getpid()}"
+    with client.lock(name, ttl=TTL) as lock:
+        say(task, f"held {lock.revision}" if verb == "lock" else f"held {next(client.entries(name + '/')).lease:016x}")
+        while lock.is_held():
+            time.sleep(0.1)
+        say(task, "lost")
+
+
 def perform(client: Client, task: str, verb: str, key: str, revision: str = "") -> None:
     if verb == "get":
         entry = client.get(key)
@@ -41,9 +67,10 @@ def perform(client: Client, task: str, verb: str, key: str, revision: str = "") 
     elif verb == "try":
         with client.lock(key, ttl=TTL, timeout=2):
             pass
-    elif verb == "watch":
-        for change in client.watch(key, from_revision=int(revision)):
-            say(task, f"change {change.revision}")
+    elif verb in ("watch", "slow"):
+        watch(client, task, key, int(revision), verb == "slow")
+    elif verb in ("lease", "lock") and POLLS:
+        hold_and_poll(client, task, verb, key)
     elif verb == "lease":
         lease = client.lease(TTL)
         lease.on_loss(lambda: say(task, "lost"))
@@ -68,12 +95,12 @@ def run(running: Client, task: str, client: str, *words: str) -> None:
         say(task, f"ended {next((name for kind, name in FAILURES.items() if isinstance(error, kind)), 'failed')}")
 
 
-def main() -> None:
-    client = connect()
-    for line in sys.stdin:
-        threading.Thread(target=run, args=(client, *line.split()), daemon=True).start()
-    client.shutdown()
-
-
-if __name__ == "__main__":
-    main()
+def serve(client: Client, tasks: int) -> None:
+    """Waits for tasks in select, which lets other greenlets run."""
+    rest = ""
+    while select.select([tasks], [], []) and (received := os.read(tasks, 4096)):
+        *lines, rest = (rest + received.decode()).split("\n")
+        for line in lines:
+            threading.Thread(target=run, args=(client, *line.split()), daemon=True).start()
+    if not POLLS:
+        client.shutdown()

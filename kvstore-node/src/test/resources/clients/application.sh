@@ -25,12 +25,19 @@ work() {
   done
 }
 
+report_changes() {
+  while read -r number _; do
+    echo "$task change $number"
+    until [ "$verb" = watch ] || [ -e resume ]; do sleep 0.5; done
+  done
+}
+
 perform() {
   case $verb in
     get) value=$(kv get "$key") && echo "$task value $value" ;;
     put) kv put "$key" "$task" >/dev/null ;;
     try) kv lock "$key" --ttl "$ttl" -- true ;;
-    watch) kv watch "$key" --from-revision "$revision" > >(while read -r number _; do echo "$task change $number"; done) ;;
+    watch | slow) kv watch "$key" --from-revision "$revision" > >(report_changes) ;;
     lease)
       lease=$(kv lease grant "$ttl") || return
       kv lease keep-alive "$lease" > >(read -r _ && echo "$task held $lease" && cat >/dev/null) || echo "$task lost"

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.Commands;
-import dev.paxoskv.node.cluster.PackagedProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +22,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  *
  * <ul>
  *   <li>{@code get} reports the {@code value}, and {@code put} writes the name of the task.
- *   <li>{@code watch KEY REVISION} reports the revision of each {@code change}.
+ *   <li>{@code watch KEY REVISION} reports the revision of each {@code change}. {@code slow} does the same, but after
+ *       the first one it waits for the file {@code resume}.
  *   <li>{@code lease} and {@code lock} report {@code held} with the id or the fencing token, and then perhaps {@code lost}.
  *   <li>{@code try} acquires a lock with a short wait, and releases it.
  *   <li>{@code work} takes turns with a lock until the file {@code stop} exists, and reports the {@code begin} and {@code end}
@@ -35,7 +35,6 @@ final class Application implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(6);
     static final Duration TTL = Duration.ofSeconds(10);
     static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("clients.patience", 60));
-    private static final Path SCRIPTS = Path.of("src/test/resources/clients").toAbsolutePath();
 
     enum Language {
         JAVA,
@@ -43,27 +42,27 @@ final class Application implements AutoCloseable {
         SHELL
     }
 
-    private final Language language;
+    private final Program program;
     private final Path directory;
     private final Process process;
     private final List<ProcessHandle> children = new CopyOnWriteArrayList<>();
 
     Application(Language language, Path directory, String endpoints, List<String> wrapper) throws IOException {
-        this.language = language;
+        this(Program.of(language), directory, endpoints, wrapper);
+    }
+
+    Application(Program program, Path directory, String endpoints, List<String> wrapper) throws IOException {
+        this.program = program;
         this.directory = directory;
         List<String> command = new ArrayList<>(wrapper);
-        command.addAll(program(language));
+        command.addAll(program.command());
         command.addAll(List.of(endpoints, Long.toString(TIMEOUT.toSeconds()), Long.toString(TTL.toSeconds())));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("journal").toFile()))
-                .redirectError(directory.resolve(language + ".log").toFile());
+                .redirectError(directory.resolve(program.name() + ".log").toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment()
-                .put(
-                        "PYTHONPATH",
-                        Path.of("clients/python/src").toAbsolutePath().toString());
         process = builder.start();
     }
 
@@ -73,30 +72,13 @@ final class Application implements AutoCloseable {
                 "skipped: needs Linux, bash and python3");
     }
 
-    private static List<String> program(Language language) {
-        return switch (language) {
-            case JAVA ->
-                List.of(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        JavaApplication.class.getName());
-            case PYTHON ->
-                List.of("python3", "-B", SCRIPTS.resolve("application.py").toString());
-            case SHELL ->
-                List.of("bash", SCRIPTS.resolve("application.sh").toString(), PackagedProgram.LAUNCHER.toString());
-        };
-    }
-
-    Language language() {
-        return language;
+    Program program() {
+        return program;
     }
 
     /** Returns the name of a task in the journal. */
     String nameOf(String task) {
-        return language + "-" + task;
+        return program.name() + "-" + task;
     }
 
     synchronized void start(String task, String words) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * One table of faults for the Java client, the Python client and the command line. A fault hits the first endpoints, and the
+ * One table of faults for each {@link Program}: the clients, Python's runtimes, and releases. A fault hits the first endpoints, and the
  * second one is the leader. The property {@code clients.faults} selects rows, such as {@code frozen,cut_off}.
  */
 @Tag("full")
@@ -38,6 +39,7 @@ class ClientFaultsIT {
         ONE_NAME,
         TOKEN_EXPIRED,
         TOKEN_MISSING,
+        BUSY_READER,
         TAKEN_AWAY,
         STRANDED,
         ALL_FROZEN,
@@ -62,9 +64,10 @@ class ClientFaultsIT {
         try (Trial trial = new Trial(cluster, directory, directory.getFileName().toString())) {
             inject(fault, cluster, trial);
             expect(fault, cluster, trial);
-            assertThat(trial.settle())
-                    .as("%s; the logs are in %s", fault, directory)
-                    .isEmpty();
+            List<String> failures = trial.settle();
+            trial.failuresOfControls()
+                    .forEach(failure -> System.out.println(fault + ", control " + failure.replaceAll("\\s+", " ")));
+            assertThat(failures).as("%s; the logs are in %s", fault, directory).isEmpty();
         }
     }
 
@@ -81,6 +84,7 @@ class ClientFaultsIT {
             case ALL_FROZEN, FROZEN_AT_CLOSE -> cluster.first(ALL).forEach(cluster::freeze);
             case CUT_OFF, STRANDED -> cluster.cutOff(cluster.first(2));
             case REMOVED -> cluster.first(1).forEach(cluster::remove);
+            case BUSY_READER -> trial.outpaceReaders();
             case TAKEN_AWAY -> trial.takeAway();
             case TOKEN_EXPIRED -> {
                 trial.setToken(cluster.token(Duration.ofHours(-1)));
@@ -109,12 +113,13 @@ class ClientFaultsIT {
         trial.setToken(cluster.token());
     }
 
-    private static void expect(Fault fault, FailingCluster cluster, Trial trial) {
+    private static void expect(Fault fault, FailingCluster cluster, Trial trial) throws IOException {
         switch (fault) {
             case FROZEN, CUT_OFF, ONE_NAME, TOKEN_EXPIRED, TOKEN_MISSING, REMOVED ->
                 trial.expectNoHarm("running", "new");
             case ONE_REPLACED -> trial.expectNoHarm("running"); // a new client cannot know which cluster is meant
             case FROZEN_AT_CLOSE -> trial.expectClosing();
+            case BUSY_READER -> trial.expectReadersToCatchUp();
             case TAKEN_AWAY -> {
                 trial.expectLosses();
                 trial.expectClosing();
@@ -138,6 +143,7 @@ class ClientFaultsIT {
         trial.settle();
         cluster.heal();
         trial.expectAllChanges();
+        trial.expectExpiries();
         trial.settle();
         trial.expectNoRejectedWrite();
         trial.expectClosing();

@@ -11,6 +11,7 @@ import dev.paxoskv.client.WatchOptions;
 import dev.paxoskv.client.error.CompactedException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
+import dev.paxoskv.node.cluster.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -77,9 +78,14 @@ record JavaApplication(String endpoints, Duration timeout, Duration ttl) {
             case "get" -> say(task, "value " + kv.get(key).orElseThrow().value());
             case "put" -> kv.put(key, task);
             case "try" -> lock(kv, key, Duration.ofSeconds(2)).close();
-            case "watch" ->
+            case "watch", "slow" ->
                 kv.watch(Keys.of(key), new WatchOptions().fromRevision(Long.parseLong(words[4])))
-                        .forEach(event -> say(task, "change " + event.revision()));
+                        .forEach(event -> {
+                            say(task, "change " + event.revision());
+                            if (words[2].equals("slow")) {
+                                Await.until("it may resume", LONG_WAIT, () -> Files.exists(Path.of("resume")));
+                            }
+                        });
             case "lease" -> {
                 Lease lease = kv.leases().hold(ttl);
                 lease.onLoss(() -> say(task, "lost"));

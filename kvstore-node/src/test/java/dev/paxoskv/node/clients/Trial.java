@@ -27,12 +27,16 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * The three applications in one row of {@link ClientFaultsIT}, and what a row can expect of them. Each has a watch, a lease and
- * a lock, and waits for a second lock. Expectations run side by side, and their failures are collected.
+ * The applications in one row of {@link ClientFaultsIT}, and what a row can expect of them. Each has a watch, a lease and
+ * a lock, and waits for a second lock. Expectations run side by side, and their failures are collected. Those of
+ * {@linkplain Program#control controls} are only printed.
  */
 final class Trial implements AutoCloseable {
     /** Leaves a command the time to start, and is well below one timeout for each member. */
     private static final Duration WHOLE_CALL = Application.TIMEOUT.multipliedBy(3);
+
+    /** Longer than the silence after which a member sends a progress event. */
+    private static final Duration UNTIL_PROGRESS = Duration.ofSeconds(32);
 
     private final FailingCluster cluster;
     private final PaxosKvClient witness;
@@ -43,6 +47,8 @@ final class Trial implements AutoCloseable {
     private final List<String> revisions = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final List<Thread> checks = new ArrayList<>();
+    private final List<String> failuresOfControls = new CopyOnWriteArrayList<>();
+    private final List<Thread> checksOfControls = new ArrayList<>();
 
     Trial(FailingCluster cluster, Path directory, String prefix) {
         this.cluster = cluster;
@@ -83,11 +89,14 @@ final class Trial implements AutoCloseable {
     private void start(String endpoints, List<String> wrapper) throws IOException {
         setToken(cluster.token());
         write();
-        for (Application.Language language : Application.Language.values()) {
-            applications.add(new Application(language, directory, endpoints, wrapper));
+        for (Program program : Program.all(directory)) {
+            applications.add(new Application(program, directory, endpoints, wrapper));
         }
         expect("start", this::prepare);
-        assertThat(settle()).as("before the fault; see %s", directory).isEmpty();
+        assertThat(settle(TestCluster.PATIENCE))
+                .as("before the fault; see %s", directory)
+                .isEmpty();
+        assertThat(failuresOfControls).as("before the fault; see %s", directory).isEmpty();
         cluster.makeLeader(cluster.first(2).getLast());
     }
 
@@ -224,7 +233,7 @@ final class Trial implements AutoCloseable {
     private void expectCall(String client, String verb, BiConsumer<Application, String> result) {
         String task = client + "-" + verb;
         expect(task, application -> {
-            if (client.equals("new") || application.language() != Application.Language.SHELL) {
+            if (client.equals("new") || application.program().language() != Application.Language.SHELL) {
                 application.start(
                         task, client + " " + verb + " " + (verb.equals("get") ? watchedKey() : key(application, task)));
                 Await.until(
@@ -243,6 +252,57 @@ final class Trial implements AutoCloseable {
             application.await("watch", "change " + revisions.getLast());
             assertThat(application.events("watch", "change")).isEqualTo(revisions);
         });
+    }
+
+    /** Starts readers that stay busy with their first change, while more arrive and are then compacted. */
+    void outpaceReaders() {
+        expect("slow", application -> {
+            application.start("slow", "running slow " + watchedKey() + " " + revisions.getFirst());
+            application.await("slow", "change");
+        });
+        settle(TestCluster.PATIENCE);
+        write();
+        write();
+        for (int round = 0; round < 2; round++) {
+            witness.put(prefix + "/other", "");
+            Await.pause(UNTIL_PROGRESS.toNanos());
+            write();
+        }
+        witness.admin().compact(witness.put(prefix + "/other", ""));
+    }
+
+    /** Expects that the busy readers get all changes. Two controls show that this tells a good client from a bad one. */
+    void expectReadersToCatchUp() throws IOException {
+        Files.createFile(directory.resolve("resume"));
+        expect("slow", application -> {
+            Await.until(
+                    "it has read all that it can",
+                    Application.PATIENCE,
+                    () -> !application.events("slow", "ended").isEmpty()
+                            || application.events("slow", "change").contains(revisions.getLast()));
+            assertThat(application.events("slow", "change")).isEqualTo(revisions);
+        });
+        settle(TestCluster.PATIENCE);
+        for (Application application : applications) {
+            if (application.program().name().equals(Program.PYTHON_0_2)) {
+                assertThat(application.events("slow", "change")).isEqualTo(revisions);
+            } else if (application.program().name().equals(Program.PYTHON_0_3)) {
+                assertThat(application.events("slow", "ended")).containsExactly("compacted");
+            }
+        }
+    }
+
+    /** Expects that lost leases and locks end, although their owners never release them. */
+    void expectExpiries() {
+        expect(
+                "expiry",
+                application -> Await.until(
+                        "its lease and its lock end",
+                        Application.PATIENCE,
+                        () -> witness.leases()
+                                        .find(application.await("lease", "held"))
+                                        .isEmpty()
+                                && witness.lockOwner(key(application, "lock")).isEmpty()));
     }
 
     /** Expects that the watches end without a change of the other cluster, and that reads then follow it. */
@@ -304,29 +364,50 @@ final class Trial implements AutoCloseable {
 
     private void expect(String what, Check check) {
         for (Application application : applications) {
-            checks.add(Thread.ofPlatform()
-                    .daemon()
-                    .uncaughtExceptionHandler((_, failure) -> failures.add(application.nameOf(what) + ": " + failure))
-                    .start(() -> {
-                        try {
-                            check.of(application);
-                        } catch (IOException | InterruptedException failure) {
-                            throw new IllegalStateException(failure);
-                        }
-                    }));
+            boolean control = application.program().control();
+            List<String> failed = control ? failuresOfControls : failures;
+            (control ? checksOfControls : checks)
+                    .add(Thread.ofPlatform()
+                            .daemon()
+                            .uncaughtExceptionHandler(
+                                    (_, failure) -> failed.add(application.nameOf(what) + ": " + failure))
+                            .start(() -> {
+                                try {
+                                    check.of(application);
+                                } catch (IOException | InterruptedException failure) {
+                                    throw new IllegalStateException(failure);
+                                }
+                            }));
         }
     }
 
     /** Waits for all expectations so far, and returns those that have failed. */
     List<String> settle() {
+        return settle(Application.TIMEOUT);
+    }
+
+    /** The checks of controls may take this much longer than the others, and are then interrupted. */
+    private List<String> settle(Duration grace) {
         Await.until(
                 "the checks end", TestCluster.PATIENCE, () -> checks.stream().noneMatch(Thread::isAlive));
+        long start = System.nanoTime();
+        Await.until("the checks of the controls end", grace.plus(TestCluster.PATIENCE), () -> {
+            if (System.nanoTime() - start > grace.toNanos()) {
+                checksOfControls.forEach(Thread::interrupt);
+            }
+            return checksOfControls.stream().noneMatch(Thread::isAlive);
+        });
         return List.copyOf(failures);
+    }
+
+    List<String> failuresOfControls() {
+        return List.copyOf(failuresOfControls);
     }
 
     @Override
     public void close() {
         checks.forEach(Thread::interrupt);
+        checksOfControls.forEach(Thread::interrupt);
         applications.forEach(Application::close);
     }
 }

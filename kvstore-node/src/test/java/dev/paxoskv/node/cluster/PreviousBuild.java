@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
  *
  * @param commit the commit of the release in this repository
  */
-record PreviousBuild(String commit) {
+public record PreviousBuild(String commit) {
     static final PreviousBuild FIRST = new PreviousBuild("6ede42f4dd79e7010abf071cbeb2abef211d2a95");
     static final PreviousBuild SECOND = new PreviousBuild("e026921d2843d0bac0ca4017ac6b98f23ac0e93a");
     static final PreviousBuild THIRD = new PreviousBuild("2a2e3c3fe4ab2eae69ceaead4a6929c65e831ec2");
-    static final PreviousBuild FOURTH = new PreviousBuild("04b18252ec0df40f4624c27668b8d6da83d0203a");
-    static final PreviousBuild LATEST = new PreviousBuild("039cfb607ce3ec98affaa5680982a2a5d0336fa8");
+    public static final PreviousBuild FOURTH = new PreviousBuild("04b18252ec0df40f4624c27668b8d6da83d0203a");
+    public static final PreviousBuild LATEST = new PreviousBuild("039cfb607ce3ec98affaa5680982a2a5d0336fa8");
 
     private static final long MINUTES = 30;
     private static final Path LOG = PackagedProgram.ROOT.resolve("kvstore-node/target/previous-build.log");
@@ -28,7 +28,7 @@ record PreviousBuild(String commit) {
             .toAbsolutePath();
 
     /** The launcher of this build. Empty if the commit is missing, as in a source archive or a shallow clone. */
-    Optional<Path> launcher() throws IOException, InterruptedException {
+    public Optional<Path> launcher() throws IOException, InterruptedException {
         Path build = BUILDS.resolve(commit);
         if (!Files.exists(build)) {
             if (!hasCommit()) {
