@@ -626,10 +626,6 @@ spec:
   scope: Namespaced
   versions:
     - additionalPrinterColumns:
-        - jsonPath: ".status.conditions[?(@.type==\"TakenOver\")].reason"
-          name: Takeover
-          priority: 1
-          type: string
         - description: "The number of members: 1, 3, 5, 7 or 9. A cluster with 3 members tolerates one failure, a cluster with 5 members two. You can change it at any time, also with kubectl scale."
           jsonPath: .spec.replicas
           name: Replicas

@@ -41,11 +41,6 @@ import org.jspecify.annotations.Nullable;
         name = "Age",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
-@AdditionalPrinterColumn(
-        name = "Takeover",
-        jsonPath = ".status.conditions[?(@.type==\"TakenOver\")].reason",
-        type = AdditionalPrinterColumn.Type.STRING,
-        priority = 1)
 @SchemaSwap(originalType = PaxosKVCluster.class, fieldName = "spec", targetType = PaxosKVClusterSpec.class)
 @SchemaSwap(originalType = PaxosKVCluster.class, fieldName = "status", targetType = PaxosKVClusterStatus.class)
 public final class PaxosKVCluster extends TolerantResource<PaxosKVClusterSpec, PaxosKVClusterStatus>

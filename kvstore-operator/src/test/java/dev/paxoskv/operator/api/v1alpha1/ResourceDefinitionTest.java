@@ -76,7 +76,6 @@ class ResourceDefinitionTest {
     @Test
     void hasColumnsAndSubresources() {
         assertThat(VERSION.getAdditionalPrinterColumns())
-                .filteredOn(column -> !Integer.valueOf(1).equals(column.getPriority()))
                 .extracting(CustomResourceColumnDefinition::getName)
                 .containsExactly("Replicas", "Ready", "Leader", "Version", "Available", "Progressing", "Age");
         assertThat(VERSION.getSubresources().getStatus()).isNotNull();
