@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 import re
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from xml.etree import ElementTree
 
 from .addons import HOST, back_up, curl, running
@@ -39,14 +41,21 @@ def namespace_with_keys(site: Site, bucket: str) -> Kube:
     return kube
 
 
-def save_and_restore(site: Site) -> Json:
+@contextmanager
+def server(site: Site) -> Iterator[None]:
+    """MinIO with the empty bucket `backups`."""
     with tempfile.TemporaryDirectory() as data:
         with running(site, "minio", "server", f"--address={HOST}:9000", data, **SETTINGS):
             health = ("--write-out", "%{http_code}", f"{URL}/minio/health/cluster")
             site.kube.until("MinIO is ready", lambda: curl(site.kube, *health, check=False) == "200")
             as_admin(site.kube, "s3", "--request", "PUT", f"{URL}/backups")
-            site.install_operator(ROOT)
-            use_bucket(site)
+            yield
+
+
+def save_and_restore(site: Site) -> Json:
+    with server(site):
+        site.install_operator(ROOT)
+        use_bucket(site)
     site.clean_up()
     return {}
 

@@ -1,4 +1,4 @@
-"""A namespace is restored beside its original, as Velero does it: without status, UIDs and owners, and with pods."""
+"""A whole namespace is copied, with its workloads. The copied pods run while a member of the original is down."""
 
 from __future__ import annotations
 
