@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RepeatedWriteTest extends TwoNodes {
     private static final Pattern NUMBER = Pattern.compile("(?s)once=true .*X-KV-Once: (\\S+)");
@@ -123,23 +124,42 @@ class RepeatedWriteTest extends TwoNodes {
         assertThat(numbers(first)).hasSize(4);
     }
 
-    @Test
-    void anAttemptThatStillHangsLeavesTheWriteInDoubt() {
-        once = builder().timeout(Duration.ofSeconds(8)).exactlyOnce().build();
-        first.always(OPEN, A);
-        first.always("PUT", SILENCE);
-        second.always("PUT", ENDED);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("ci")
+    void anOpenAttemptOutweighsTheRefusalsOfOtherMembers(boolean succeeds) throws Exception {
+        try (ScriptedNode third = new ScriptedNode()) {
+            once = PaxosKvClient.builder(first.url(), second.url(), third.url())
+                    .timeout(Duration.ofSeconds(8))
+                    .exactlyOnce()
+                    .build();
+            first.always(OPEN, A);
+            List.of(second, third).forEach(node -> node.always(OPEN, SILENCE));
+            second.always("PUT", ENDED);
+            third.answers(ENDED);
+            FutureTask<Long> write = new FutureTask<>(this::put);
+            new Thread(write).start();
+            third.nextRequest();
 
-        assertThatThrownBy(this::put).isInstanceOf(UnknownOutcomeException.class);
+            first.answers(succeeds ? DONE : CLOSE, ENDED, ENDED);
+
+            if (succeeds) {
+                assertThat(write.get()).isEqualTo(7);
+            } else {
+                assertThatThrownBy(write::get).hasCauseInstanceOf(UnknownOutcomeException.class);
+            }
+        }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20_000})
     @Tag("ci")
-    void aSingleEndpointIsAskedAgainAfterHalfOfTheTime() {
-        once = ofFirst().callTimeout(Duration.ofSeconds(8)).build();
+    void aMemberWhoseResponseIsLostSilentlyIsAskedAgain(int bytes) throws Exception {
+        once = builder().callTimeout(Duration.ofSeconds(6)).exactlyOnce().build();
         first.answers(A, SILENCE, DONE);
+        second.close();
 
-        assertThat(put()).isEqualTo(7);
+        assertThat(once.put("k", "v".repeat(bytes))).isEqualTo(7);
     }
 
     @Test

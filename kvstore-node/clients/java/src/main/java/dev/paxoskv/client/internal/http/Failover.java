@@ -6,6 +6,7 @@ import dev.paxoskv.client.error.UnknownOutcomeException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -101,7 +102,10 @@ final class Failover {
     private @Nullable Answer send() {
         String cluster = client.routes().cluster();
         Supplier<Call> bound = () -> Routes.forCluster(calls.get(), cluster);
-        if ((mayHedge() || (isNumbered() && !isBulk())) && !client.routes().isSingle()) {
+        if (isNumbered() && !isBulk()) {
+            return hedgeWrite(bound);
+        }
+        if (mayHedge() && !client.routes().isSingle()) {
             return hedge(bound);
         }
         Backoff backoff = new Backoff();
@@ -121,8 +125,7 @@ final class Failover {
     }
 
     private @Nullable Answer hedge(Supplier<Call> bound) {
-        Race race = new Race(client, bound, deadline, client.routes()::all);
-        try (race) {
+        try (Race race = new Race(client, bound, deadline, client.routes()::all)) {
             race.repeat();
             for (Attempt attempt = race.next(); attempt != null; attempt = race.next()) {
                 Answer answer = judge(attempt);
@@ -131,6 +134,34 @@ final class Failover {
                 }
             }
             return null;
+        }
+    }
+
+    /** The refusal of one member does not end the wait for another one, which may have executed the write. */
+    private @Nullable Answer hedgeWrite(Supplier<Call> bound) {
+        Set<Route> refused = new HashSet<>();
+        Race race = new Race(
+                client,
+                bound,
+                deadline,
+                () -> client.routes().all().stream()
+                        .filter(route -> !refused.contains(route))
+                        .toList());
+        try (race) {
+            race.repeat();
+            race.forWrite();
+            Answer refusal = null;
+            for (Attempt attempt = race.next(); attempt != null; attempt = race.next()) {
+                Answer answer = judge(attempt);
+                if (answer == null ? isReplaced() : SessionCalls.isResult(answer) || !race.hasOpenAttempts()) {
+                    return answer;
+                }
+                if (answer != null) {
+                    refusal = answer;
+                    refused.add(attempt.route());
+                }
+            }
+            return refusal;
         } finally {
             mayBeExecuted |= race.hasOpenAttempts();
         }
@@ -185,7 +216,7 @@ final class Failover {
         }
     }
 
-    /** A numbered write that is not hedged must not wait all its time for a response that is lost. */
+    /** A large numbered write is not hedged, so it must not wait all its time for a response that is lost. */
     private RestClient leavingTimeForRetry() {
         long half = client.callLimit().toNanos() / 2;
         return isNumbered() && deadline.leftForRetries() > half ? client.hurried(Duration.ofNanos(half)) : client;

@@ -1,6 +1,7 @@
 package dev.paxoskv.client.internal.http;
 
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hedges a request: asks one member, and the next one too when that has failed, or has been silent for a step. Earlier
  * attempts stay open, so a member that hangs costs a step, and one that is only slow can still win. Each route has at most one
- * attempt at a time. Used by one thread.
+ * attempt at a time, unless the race is {@linkplain #forWrite one for a write}. Used by one thread.
  */
 final class Race implements AutoCloseable {
-    /** Has at most one thread for each route and waiting caller. */
+    /** Has one thread for each open attempt. */
     private static final ExecutorService THREADS = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
@@ -36,8 +37,8 @@ final class Race implements AutoCloseable {
     private final Supplier<Call> calls;
     private final Deadline deadline;
     private final Supplier<List<Route>> routes;
-    private final Map<Route, Future<?>> running = new LinkedHashMap<>();
-    private final BlockingQueue<Attempt> finished = new LinkedBlockingQueue<>();
+    private final Map<Start, Future<?>> running = new LinkedHashMap<>();
+    private final BlockingQueue<End> finished = new LinkedBlockingQueue<>();
     private final Set<Route> round = new HashSet<>();
     private final Backoff backoff = new Backoff();
     private volatile long nextStart;
@@ -45,6 +46,12 @@ final class Race implements AutoCloseable {
     private boolean repeats;
     private boolean repeating;
     private boolean impatient;
+    private long leastStepNanos;
+    private long overdueNanos = Long.MAX_VALUE;
+
+    private record Start(Route route, long nanos) {}
+
+    private record End(Start start, Attempt attempt) {}
 
     Race(RestClient client, Supplier<Call> calls, Deadline deadline, Supplier<List<Route>> routes) {
         this.client = client;
@@ -56,6 +63,16 @@ final class Race implements AutoCloseable {
     /** Asks a member that has failed again during the time for retries, also while others hang. */
     void repeat() {
         repeats = true;
+    }
+
+    /**
+     * Takes longer steps, because each attempt goes through the log. Asks a member again that has been silent for a third of
+     * the time, because its response may be lost, and no other member may be left.
+     */
+    void forWrite() {
+        Duration time = Limits.shorter(client.timeout(), client.callLimit());
+        leastStepNanos = time.toNanos() / 5;
+        overdueNanos = time.toNanos() / 3;
     }
 
     /** Gives up one step after the last member was asked. */
@@ -73,10 +90,10 @@ final class Race implements AutoCloseable {
         nextStart = System.nanoTime();
         try {
             while (!client.isStopped() && deadline.left() > 0 && advance()) {
-                Attempt ended =
+                End ended =
                         finished.poll(Math.min(deadline.left(), nextStart - System.nanoTime()), TimeUnit.NANOSECONDS);
-                if (ended != null && running.remove(ended.route()) != null) {
-                    return ended;
+                if (ended != null && running.remove(ended.start()) != null) {
+                    return ended.attempt();
                 }
             }
         } catch (InterruptedException e) {
@@ -90,9 +107,7 @@ final class Race implements AutoCloseable {
         if (nextStart - System.nanoTime() > 0 || !finished.isEmpty()) {
             return true;
         }
-        List<Route> idle = routes.get().stream()
-                .filter(route -> !running.containsKey(route))
-                .toList();
+        List<Route> idle = routes.get().stream().filter(this::isIdle).toList();
         Optional<Route> due =
                 idle.stream().filter(route -> !round.contains(route)).findFirst();
         boolean mayRepeat = repeats && deadline.leftForRetries() > 0;
@@ -106,37 +121,49 @@ final class Race implements AutoCloseable {
             nextStart = System.nanoTime() + Math.min(backoff.nextNanos(), deadline.leftForRetries());
             return true;
         }
-        nextStart = System.nanoTime() + client.stepNanos();
-        return !running.isEmpty() && !(impatient && System.nanoTime() - lastStart >= client.stepNanos());
+        nextStart = System.nanoTime() + stepNanos();
+        return !running.isEmpty() && !(impatient && System.nanoTime() - lastStart >= stepNanos());
+    }
+
+    private boolean isIdle(Route route) {
+        return running.keySet().stream()
+                .noneMatch(open -> open.route().equals(route) && System.nanoTime() - open.nanos() < overdueNanos);
+    }
+
+    private long stepNanos() {
+        return Math.max(leastStepNanos, client.stepNanos());
     }
 
     private void start(Route route) {
         long hold = running.isEmpty() ? client.limits().hold().toNanos() : 0;
         lastStart = System.nanoTime();
-        nextStart = lastStart + hold + client.stepNanos();
+        nextStart = lastStart + hold + stepNanos();
         round.add(route);
         Call call = calls.get();
-        running.put(route, THREADS.submit(() -> finished.add(client.attempt(route, call, this::progressed))));
+        Start start = new Start(route, lastStart);
+        running.put(
+                start,
+                THREADS.submit(() -> finished.add(new End(start, client.attempt(route, call, this::progressed)))));
     }
 
     private void progressed() {
         deadline.extend();
-        nextStart = System.nanoTime() + client.stepNanos();
+        nextStart = System.nanoTime() + stepNanos();
     }
 
     private @Nullable Attempt abandon() {
         close();
-        for (Attempt ended = finished.poll(); ended != null; ended = finished.poll()) {
-            if (ended.answer() != null && running.remove(ended.route()) != null) {
-                return ended; // this process may have been paused
+        for (End ended = finished.poll(); ended != null; ended = finished.poll()) {
+            if (ended.attempt().answer() != null && running.remove(ended.start()) != null) {
+                return ended.attempt(); // this process may have been paused
             }
         }
         if (running.isEmpty()) {
             return null;
         }
-        Route route = running.keySet().iterator().next();
-        var unused = running.remove(route);
-        return new Attempt(route, lastStart, null, new SocketTimeoutException("the request timed out"));
+        Start open = running.keySet().iterator().next();
+        var unused = running.remove(open);
+        return new Attempt(open.route(), lastStart, null, new SocketTimeoutException("the request timed out"));
     }
 
     /** Ends the open attempts, which closes their connections. */
