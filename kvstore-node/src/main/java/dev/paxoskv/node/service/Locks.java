@@ -12,6 +12,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.watch.WatchRequest;
@@ -96,14 +97,41 @@ public final class Locks {
     public CompletableFuture<Attempt> tryAcquire(
             RequestContext request, byte[] name, long lease, byte[] value, Duration wait) {
         Queues own = queues(request);
-        return own.join(name, lease, value)
-                .thenCompose(claim -> isFirst(request, own, claim, wait).thenCompose(first -> {
-                    if (!first) {
-                        return blocked(request, name, claim);
-                    }
-                    own.grant(claim);
-                    return CompletableFuture.completedFuture(new Attempt(claim, true, null));
-                }));
+        return waiting(request, name, lease)
+                .thenCompose(found -> found.map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> own.joinLazily(name, lease, value)))
+                .thenCompose(claim -> isFirst(request, own, claim, wait)
+                        .thenCompose(first -> first ? won(own, claim) : blocked(request, name, claim)));
+    }
+
+    /** Finds the place of a client that polls, so that it adds nothing to the log. A new contender does not wait for a read. */
+    private CompletableFuture<Optional<Claim>> waiting(RequestContext request, byte[] name, long lease) {
+        ReadView applied = access.node().applied();
+        byte[] key = Queues.key(name, lease);
+        if (applied == null || !isKnown(applied, key)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return access.readLong(
+                request.about(Queues.prefix(name)),
+                Consistency.LINEARIZABLE,
+                view -> Queues.waiting(view, name, lease));
+    }
+
+    /** Reads only the index in memory. */
+    private static boolean isKnown(ReadView view, byte[] key) {
+        try {
+            return view.count(key, Keys.successor(key)) > 0;
+        } catch (ReadView.ExpiredException | DamagedStateException _) {
+            return false;
+        }
+    }
+
+    /** A place that was first when the call joined is already protected. */
+    private static CompletableFuture<Attempt> won(Queues own, Claim claim) {
+        return (claim.isFirst() ? CompletableFuture.completedFuture(claim) : own.protect(claim)).thenApply(owned -> {
+            own.grant(owned);
+            return new Attempt(owned, true, null);
+        });
     }
 
     private static CompletableFuture<Boolean> isFirst(RequestContext request, Queues own, Claim claim, Duration wait) {

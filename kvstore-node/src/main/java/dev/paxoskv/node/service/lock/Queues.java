@@ -23,6 +23,7 @@ import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.watch.Watches;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The calls of one lease share a place, and a node can notice that a call was canceled long after the client has repeated it
  * at another node. The canceled call must not delete a key with which the other call owns the lock. Therefore a repeated call
- * writes the key again, and a call only {@linkplain #leave(Claim) leaves} if the key is unchanged.
+ * writes the key again, and a call only {@linkplain #leave(Claim) leaves} if the key is unchanged. A call that never
+ * leaves, such as a poll over REST, {@linkplain #protect writes} only before it answers as the owner.
  *
  * <p>Any thread may call; no call blocks.
  */
@@ -84,28 +86,65 @@ public final class Queues {
      * @param value the value of its key
      */
     public CompletableFuture<Claim> join(byte[] name, long lease, byte[] value) {
-        byte[] prefix = prefix(name);
+        return enter(name, lease, value).thenCompose(claim -> protectOrJoin(claim, name, value));
+    }
+
+    /** The same, but it does not write a key that exists and is not first. {@link #protect} that when its turn comes. */
+    public CompletableFuture<Claim> joinLazily(byte[] name, long lease, byte[] value) {
+        return enter(name, lease, value)
+                .thenCompose(claim ->
+                        claim.isFirst() ? protectOrJoin(claim, name, value) : CompletableFuture.completedFuture(claim));
+    }
+
+    private CompletableFuture<Claim> enter(byte[] name, long lease, byte[] value) {
+        return writer.apply(joining(name, lease, value))
+                .thenApply(reply -> claim(prefix(name), key(name, lease), lease, done(reply)));
+    }
+
+    private static Txn joining(byte[] name, long lease, byte[] value) {
         byte[] key = key(name, lease);
-        Range owner = oldest(prefix);
-        Txn txn = new Txn(
+        Range owner = oldest(prefix(name));
+        return new Txn(
                 List.of(Compare.number(key, Compare.Target.CREATE_REVISION, Compare.Result.EQUAL, 0)),
                 List.of(new Put(key, value, lease, false, false, false), owner),
                 List.of(Range.of(key), owner));
-        return writer.apply(txn).thenCompose(reply -> {
-            Claim claim = claim(prefix, key, lease, done(reply));
-            return claim.found() == null || grants.contains(claim)
-                    ? CompletableFuture.completedFuture(claim)
-                    : rewrite(claim, name, value);
-        });
+    }
+
+    /** Reads the place of a lease that waits behind another key. It needs the same permissions as joining. */
+    public static Optional<Claim> waiting(ReadView view, byte[] name, long lease) {
+        view.authorization().require(joining(name, lease, new byte[0]));
+        return Optional.ofNullable(view.get(key(name, lease)))
+                .map(own -> new Claim(
+                        prefix(name),
+                        own.key(),
+                        lease,
+                        own.createRevision(),
+                        own.modRevision(),
+                        view.revision(),
+                        owner(view, name),
+                        own))
+                .filter(claim -> !claim.isFirst());
+    }
+
+    /** Protects a place from earlier calls of its lease. Fails with {@link LostPlaceException} if its key was deleted. */
+    public CompletableFuture<Claim> protect(Claim claim) {
+        return rewrite(claim, () -> CompletableFuture.failedFuture(new LostPlaceException()));
     }
 
     /** Protects a place from earlier calls of its lease, or joins again if one of them has just left. */
-    private CompletableFuture<Claim> rewrite(Claim claim, byte[] name, byte[] value) {
+    private CompletableFuture<Claim> protectOrJoin(Claim claim, byte[] name, byte[] value) {
+        return rewrite(claim, () -> join(name, claim.lease(), value));
+    }
+
+    private CompletableFuture<Claim> rewrite(Claim claim, Supplier<CompletableFuture<Claim>> ifDeleted) {
+        if (claim.found() == null || grants.contains(claim)) {
+            return CompletableFuture.completedFuture(claim);
+        }
         Put unchanged = new Put(claim.key(), new byte[0], 0, false, true, true);
         return ifOwned(claim.key(), claim.createRevision(), unchanged)
                 .thenCompose(reply -> reply.succeeded()
                         ? CompletableFuture.completedFuture(claim.rewrittenAt(reply.revision()))
-                        : join(name, claim.lease(), value));
+                        : ifDeleted.get());
     }
 
     /**
