@@ -69,7 +69,7 @@ public final class ElectCommand extends ClientCommand {
 
     private void campaign(String proclaimed) throws InterruptedException {
         try (HeldLease lease = HeldLease.grant(console, endpoints, ttl)) {
-            print(lease.acquire(name, proclaimed).key().text());
+            print(lease.acquire(name, proclaimed, null).key().text());
             lease.awaitEnd();
         }
     }

@@ -52,11 +52,16 @@ final class HeldLease implements AutoCloseable {
         }
     }
 
-    /** Waits until this lease owns a lock. */
-    LockWire.Acquired acquire(String name, String value) throws InterruptedException {
-        return new LockWait(client, ChronoUnit.FOREVER.getDuration())
+    /**
+     * Waits until this lease owns a lock.
+     *
+     * @param limit null for none
+     */
+    LockWire.Acquired acquire(String name, String value, @Nullable Duration limit) throws InterruptedException {
+        return new LockWait(client, limit == null ? ChronoUnit.FOREVER.getDuration() : limit)
                 .acquire(name, value, renewal, this::warn)
-                .orElseThrow();
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.CONFLICT, "the lock " + OneLine.of(name) + " did not become free within --wait"));
     }
 
     private void warn(String text) {

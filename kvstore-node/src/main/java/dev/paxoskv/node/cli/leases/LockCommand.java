@@ -8,7 +8,9 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  paxoskv lock backup                     # until Ctrl-C",
+            "  paxoskv lock backup --wait 10s -- true",
             "  paxoskv lock backup -- tar -cf backup.tar data"
         })
 public final class LockCommand extends ClientCommand {
@@ -37,6 +40,13 @@ public final class LockCommand extends ClientCommand {
             description = "Release the lock after this time if this command loses its connection (default:"
                     + " ${DEFAULT-VALUE}).")
     private long ttl;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            converter = Quantities.Time.class,
+            description = "Exit with 4 if the lock is not free within this time; 0 tries once (default: no limit).")
+    private @Nullable Duration wait;
 
     @Option(
             names = "--wait-for-background",
@@ -57,7 +67,7 @@ public final class LockCommand extends ClientCommand {
     @Override
     public Integer call() throws InterruptedException {
         try (HeldLease lease = HeldLease.grant(console, endpoints, ttl)) {
-            LockWire.Acquired lock = lease.acquire(name, "");
+            LockWire.Acquired lock = lease.acquire(name, "", wait);
             if (!program.isEmpty()) {
                 return run(lock, lease);
             }

@@ -124,4 +124,21 @@ class LockCommandTest {
         assertThat(run.text()).isEqualTo("a\\nb\n");
         assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
     }
+
+    @Test
+    void aLimitedWaitRunsTheProgramOnlyIfTheLockIsFree() {
+        Path ran = files.resolve("ran");
+        String[] command = {"lock", "--endpoints", node.url(), "m", "--wait", "0", "--", "touch", ran.toString()};
+        node.answeringTo("POST /api/v1/locks/m", 409, "{\"code\":\"locked\",\"detail\":\"held\"}");
+        for (int run = 0; run < 2; run++) {
+            grant(600);
+            node.answeringTo("DELETE /api/v1/leases/1", 200, REVOKED);
+        }
+
+        assertThat(CommandLineRun.of(command).exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(ran).doesNotExist();
+        assertThat(node.requests()).contains("DELETE /api/v1/leases/1");
+        assertThat(CommandLineRun.of(command).exitCode()).isZero();
+        assertThat(ran).exists();
+    }
 }
