@@ -106,9 +106,13 @@ final class ExportEntries {
         }
         item.repeated()
                 .forEach(name -> ignore("the field \"" + name + "\" is there twice, and its first value is ignored"));
-        withLease += isSet(item.fields().path("lease")) ? 1 : 0;
+        withLease += hasLease(item) ? 1 : 0;
         withFlags += format == ExportFormat.CONSUL && isSet(item.fields().path("flags")) ? 1 : 0;
         return entry;
+    }
+
+    static boolean hasLease(Item item) {
+        return isSet(item.fields().path("lease"));
     }
 
     private static boolean isSet(JsonNode number) {
@@ -116,10 +120,14 @@ final class ExportEntries {
     }
 
     /** Returns warnings about data that the export has and the import drops. */
-    List<String> losses() {
+    List<String> losses(boolean skipsLeased) {
         List<String> losses = new ArrayList<>(ignored);
         if (withLease > 0) {
-            losses.add("leases are not imported, so these keys do not expire (keys with a lease: " + withLease + ")");
+            losses.add(
+                    skipsLeased
+                            ? "skipped " + withLease + " keys with a lease"
+                            : "leases are not imported, so these keys do not expire (keys with a lease: " + withLease
+                                    + "); a lock among them stays held until you delete its key. --skip-leased leaves them out");
         }
         if (withFlags > 0) {
             losses.add("Consul's flags are not imported (keys with flags: " + withFlags + ")");

@@ -48,8 +48,9 @@ public final class ExportReader {
      * @param format null to recognize it
      * @param skip the position of the last entry that is not passed on
      * @param partial whether to accept an export that lacks keys
+     * @param skipLeased whether to leave out the keys that had a lease
      */
-    public record Options(@Nullable ExportFormat format, long skip, boolean partial) {}
+    public record Options(@Nullable ExportFormat format, long skip, boolean partial, boolean skipLeased) {}
 
     private ExportReader(String name, Options options, ObjLongConsumer<ImportEntry> receiver) {
         this.name = name;
@@ -69,7 +70,7 @@ public final class ExportReader {
             throws IOException {
         ExportReader reader = new ExportReader(name, options, receiver);
         reader.read(new BufferedReader(text));
-        List<String> warnings = new ArrayList<>(reader.entries.losses());
+        List<String> warnings = new ArrayList<>(reader.entries.losses(options.skipLeased()));
         reader.lineFormats.warning().ifPresent(warnings::add);
         if (reader.miscount != null) {
             warnings.add(reader.miscount);
@@ -252,6 +253,10 @@ public final class ExportReader {
         hasValues |= format != ExportFormat.ETCD
                 || options.format() != null
                 || item.fields().has("value");
+        boolean isWanted = !options.skipLeased() || !ExportEntries.hasLease(item);
+        if (!hasValues && !isWanted) {
+            return;
+        }
         if (!hasValues) {
             withoutValue.add(entry);
             theirPositions.add(position);
@@ -266,7 +271,9 @@ public final class ExportReader {
         }
         withoutValue.clear();
         theirPositions.clear();
-        pass(entry, position);
+        if (isWanted) {
+            pass(entry, position);
+        }
     }
 
     private void pass(ImportEntry entry, long position) {

@@ -51,6 +51,11 @@ public final class ExportCommand extends ClientCommand {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Export only keys with this prefix.")
     private @Nullable String prefix;
 
+    @Option(
+            names = "--skip-leased",
+            description = "Leave out keys that have a lease, such as locks. An import makes them permanent.")
+    private boolean skipLeased;
+
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
@@ -58,6 +63,7 @@ public final class ExportCommand extends ClientCommand {
     private @Nullable Path file;
 
     private long exported;
+    private long leased;
 
     public ExportCommand(Console console) {
         super(console);
@@ -95,8 +101,8 @@ public final class ExportCommand extends ClientCommand {
                     .count();
             try (ProgressBar bar = new ProgressBar(console, "keys", count)) {
                 KeyPages.read(client, first, prefix, false, Long.MAX_VALUE, item -> {
-                    write(out, entry(item.value()));
-                    bar.show(++exported);
+                    add(out, item.value());
+                    bar.show(exported + (skipLeased ? leased : 0));
                     return !hasFailed(out);
                 });
             }
@@ -105,6 +111,22 @@ public final class ExportCommand extends ClientCommand {
             return; // the missing last line shows that the export is not complete
         }
         write(out, OutputJson.object().put("end", true).put("keys", exported));
+        if (leased > 0) {
+            console.err()
+                    .println(
+                            skipLeased
+                                    ? "skipped " + leased + " keys with a lease"
+                                    : "paxoskv: warning: an import makes locks and expiring keys permanent (keys with a lease: "
+                                            + leased + "); --skip-leased leaves them out");
+        }
+    }
+
+    private void add(OutputStream out, Entry item) {
+        leased += item.lease() == null ? 0 : 1;
+        if (item.lease() == null || !skipLeased) {
+            write(out, entry(item));
+            exported++;
+        }
     }
 
     /** Streams that print remember failures instead of throwing exceptions. */
@@ -116,6 +138,9 @@ public final class ExportCommand extends ClientCommand {
         ObjectNode entry = OutputJson.object();
         OutputJson.putBytes(entry, "key", item.key());
         OutputJson.putBytes(entry, "value", item.value());
+        if (item.lease() != null) {
+            entry.put("lease", item.lease());
+        }
         return entry;
     }
 

@@ -53,6 +53,11 @@ public final class ImportCommand extends ClientCommand {
     private long skip;
 
     @Option(
+            names = "--skip-leased",
+            description = "Leave out keys that have a lease, such as locks. An import makes them permanent.")
+    private boolean skipLeased;
+
+    @Option(
             names = "--partial",
             description = "Accept a file without the last line of an export, or the output of 'etcdctl get --limit'.")
     private boolean partial;
@@ -130,7 +135,8 @@ public final class ImportCommand extends ClientCommand {
     private List<String> read(TextInput input, LongConsumer progress, ObjLongConsumer<ImportEntry> receiver)
             throws IOException {
         try (TextReader text = new TextReader(new CountedInput(input.bytes(), progress), input.name())) {
-            return ExportReader.read(text, input.name(), new ExportReader.Options(format, skip, partial), receiver);
+            return ExportReader.read(
+                    text, input.name(), new ExportReader.Options(format, skip, partial, skipLeased), receiver);
         }
     }
 

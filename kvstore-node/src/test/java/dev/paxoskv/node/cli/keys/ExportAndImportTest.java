@@ -200,4 +200,27 @@ class ExportAndImportTest {
         assertThat(run("", "import", files.resolve("missing").toString()).exitCode())
                 .isEqualTo(ExitCode.ERROR);
     }
+
+    @Test
+    void keysWithALeaseAreMarkedAndCanBeSkipped() {
+        for (int run = 0; run < 2; run++) {
+            node.answeringTo(LIST, 200, "{\"count\":\"2\"}");
+            node.answeringTo(
+                    LIST,
+                    200,
+                    "{\"items\":[{\"key\":\"a\",\"value\":\"1\"},{\"key\":\"lock\",\"value\":\"\",\"lease\":\"07\"}]}");
+        }
+        CommandLineRun all = run("", "export");
+        assertThat(all.errors()).contains("keys with a lease: 1", "--skip-leased");
+
+        CommandLineRun imported = run(all.text(), "import", "-", "--dry-run");
+        assertThat(imported.text()).contains("would import 2 keys");
+        assertThat(imported.errors()).contains("keys with a lease: 1", "--skip-leased");
+        assertThat(run(all.text(), "import", "-", "--dry-run", "--skip-leased").text())
+                .isEqualTo("a\t1\nwould import 1 keys\n");
+
+        CommandLineRun permanent = run(run("", "export", "--skip-leased").text(), "import", "-", "--dry-run");
+        assertThat(permanent.text()).isEqualTo("a\t1\nwould import 1 keys\n");
+        assertThat(permanent.errors()).isEmpty();
+    }
 }
