@@ -353,4 +353,11 @@ public record NodeConfig(
     public List<ListedPeer> peers() {
         return topology.listed();
     }
+
+    /** Whether the settings name no other node, and no cluster to join. */
+    public boolean isAlone() {
+        return peers().size() == 1
+                && formation.mode() == FormationPlan.Mode.STATIC
+                && formation.seeds().isEmpty();
+    }
 }

@@ -25,6 +25,7 @@ public final class QuarkusHost extends Application {
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
     private final Server node;
+    private final Runnable onReady;
 
     /** The application that Quarkus generates. */
     private final Class<? extends Application> generated;
@@ -32,9 +33,10 @@ public final class QuarkusHost extends Application {
     /** An instance of it; null until HTTP starts. */
     private volatile @Nullable Application quarkus;
 
-    private QuarkusHost(Server node, Class<? extends Application> generated) {
+    private QuarkusHost(Server node, Runnable onReady, Class<? extends Application> generated) {
         super(true); // the parts of Quarkus know the other application
         this.node = node;
+        this.onReady = onReady;
         this.generated = generated;
     }
 
@@ -42,12 +44,13 @@ public final class QuarkusHost extends Application {
      * Serves HTTP until the process is stopped or the node fails. Then stops the node.
      *
      * @param node the running node
+     * @param onReady runs once, when all ports serve clients
      * @param onEnd receives the exit code, and the exception that prevented the start, or null
      * @throws IllegalStateException if this is not the packaged program
      */
-    public static void run(Server node, BiConsumer<Integer, Throwable> onEnd) {
+    public static void run(Server node, Runnable onReady, BiConsumer<Integer, Throwable> onEnd) {
         System.setProperty("jboss.log-version", "false"); // no log messages with the versions of libraries
-        ApplicationLifecycleManager.run(new QuarkusHost(node, generated()), null, onEnd);
+        ApplicationLifecycleManager.run(new QuarkusHost(node, onReady, generated()), null, onEnd);
     }
 
     private static Class<? extends Application> generated() {
@@ -76,7 +79,7 @@ public final class QuarkusHost extends Application {
             quarkus = created;
             StandardStreams.attachLog();
             created.start(args);
-            node.announceWhenReady();
+            node.announceWhenReady(onReady);
         } catch (Throwable e) {
             node.stop();
             throw e;

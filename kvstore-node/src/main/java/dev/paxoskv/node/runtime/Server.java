@@ -230,13 +230,14 @@ public final class Server {
     }
 
     /** Logs the line for which etcd's tools wait, as soon as it is true. Call it when HTTP is served. */
-    void announceWhenReady() {
+    void announceWhenReady(Runnable onReady) {
         Thread.ofVirtual().name("announce-ready").start(() -> {
             // a node can wait for its cluster for days, so the checks become rarer
             for (long millis = 1; equals(current); millis = Math.min(millis + 1, LONGEST_CHECK_MILLIS)) {
                 if (service.status().isReady() && etcd.isListening()) {
                     LOG.infof("%s: ready to serve client requests", config.name());
                     ServiceManager.reportReady();
+                    onReady.run();
                     return;
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));

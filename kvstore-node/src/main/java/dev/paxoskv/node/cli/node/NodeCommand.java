@@ -33,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  paxoskv node --data data",
+            "  paxoskv node --ephemeral",
             "  paxoskv node --join --name n4 --seeds a:3000,b:3000 --peer-addr d:3000"
         })
 @SuppressWarnings("unused") // picocli reads the fields of the options
@@ -120,6 +122,12 @@ public final class NodeCommand implements Callable<Integer> {
     private @Nullable String engine;
 
     @Option(
+            names = "--ephemeral",
+            description =
+                    "For tests: run a single node in memory on free ports, and print its URLs as JSON when it is ready.")
+    private boolean ephemeral;
+
+    @Option(
             names = {"--peer-addr", "--peer"},
             paramLabel = "ADDR",
             description = "The address for peers.")
@@ -172,6 +180,12 @@ public final class NodeCommand implements Callable<Integer> {
         if (data != null && data.isBlank()) {
             throw new CommandFailure(ExitCode.USAGE, "--data is empty; name a directory, or omit the option");
         }
+        if (ephemeral
+                && Stream.of(clusterFile, addr, data, engine, peerAddr, httpAddr, grpcAddr, listen)
+                        .anyMatch(Objects::nonNull)) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--ephemeral chooses the addresses and keeps no data; omit the options for those");
+        }
         set("cluster-file", clusterFile);
         set("index", index);
         set("id", id);
@@ -194,6 +208,10 @@ public final class NodeCommand implements Callable<Integer> {
         tls.settings().forEach(NodeCommand::set);
         issuers.settings().forEach(NodeCommand::set);
         set("audit-file", auditFile);
+        if (ephemeral) {
+            EphemeralNode.prepare().forEach(NodeCommand::set);
+            return run(EphemeralNode::requireAlone, () -> {}, EphemeralNode::announce);
+        }
         return run(_ -> {}, () -> {});
     }
 
@@ -204,6 +222,10 @@ public final class NodeCommand implements Callable<Integer> {
      * @param beforeStart runs when the standard streams cannot block any more
      */
     public static int run(Consumer<NodeConfig> check, Runnable beforeStart) {
+        return run(check, beforeStart, _ -> {});
+    }
+
+    private static int run(Consumer<NodeConfig> check, Runnable beforeStart, Consumer<NodeConfig> onReady) {
         if (!ImageMode.current().isNativeImage()) {
             NodeCommand.class.getClassLoader().setPackageAssertionStatus("dev.paxoskv", true);
         }
@@ -220,7 +242,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
         beforeStart.run();
         configureHttp(config);
-        return runNode(config);
+        return runNode(config, () -> onReady.accept(config));
     }
 
     /** Fails with the commands for a migration, if the directory has only data of etcd. */
@@ -251,10 +273,10 @@ public final class NodeCommand implements Callable<Integer> {
         Logger.getLogger("").setLevel(Level.INFO);
     }
 
-    private static int runNode(NodeConfig config) {
+    private static int runNode(NodeConfig config, Runnable onReady) {
         AtomicInteger exitCode = new AtomicInteger(ExitCode.OK);
         AtomicReference<@Nullable Throwable> notStarted = new AtomicReference<>();
-        QuarkusHost.run(start(config), (code, failure) -> {
+        QuarkusHost.run(start(config), onReady, (code, failure) -> {
             exitCode.set(code);
             notStarted.set(failure);
         });

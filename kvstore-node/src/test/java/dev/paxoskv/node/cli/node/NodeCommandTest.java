@@ -55,4 +55,11 @@ class NodeCommandTest {
             System.clearProperty("paxoskv.cluster-file");
         }
     }
+
+    @Test
+    void anEphemeralNodeTakesNoDataDirectory() {
+        CommandLineRun run = CommandLineRun.of("node", "--ephemeral", "--data", "kept");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.errors()).contains("keeps no data");
+    }
 }
