@@ -707,6 +707,12 @@ paths:
                   time:
                     type: string
                     description: The second in which it was written, in RFC 3339; missing if that is unknown
+                  user:
+                    type: string
+                    description: Who made the revision; missing if that is unknown, or if the client may not see this user
+                  lease_expired:
+                    type: boolean
+                    description: True if the revision is known to be the expiry of a lease; else missing
         '400':
           $ref: '#/components/responses/BadRequest'
         '409':
@@ -3626,6 +3632,12 @@ components:
               time:
                 type: string
                 description: The second of that revision, in RFC 3339; missing if it is unknown
+              user:
+                type: string
+                description: Who made the revision; missing if that is unknown, or if the client may not see this user
+              lease_expired:
+                type: boolean
+                description: True if the revision is known to be the expiry of a lease; else missing
               deleted:
                 type: boolean
                 description: The key was deleted; there are no further fields then

@@ -1,6 +1,8 @@
 // What the feed keeps of a change, and the dialog that shows all of it.
 import { html, nothing } from 'lit';
+import { get } from '../core/api.js';
 import { field, folderOf, fromText } from '../core/bytes.js';
+import { consistency } from '../core/cluster.js';
 import { plural, time } from '../core/format.js';
 import { link } from '../core/route.js';
 import { may, ofKey, ofPrefix } from '../core/session.js';
@@ -9,7 +11,7 @@ import { undo } from '../keys/restore.js';
 import { diff } from '../values/diff-view.js';
 import { isSecret, kubernetesObject } from '../values/kubernetes.js';
 import { ask } from '../widgets/dialog.js';
-import { keyName } from '../widgets/names.js';
+import { keyName, madeBy } from '../widgets/names.js';
 import { failure } from '../widgets/states.js';
 import { toast } from '../widgets/toast.js';
 /** @import { Bytes } from '../core/bytes.js' */
@@ -48,16 +50,17 @@ export function changeOf(revision, json) {
 /** @param {Change} change @param {Bytes} watched the prefix of the feed */
 export async function inspect({ revision, kind, key }, watched) {
   try {
-    const [before, after] = await Promise.all([
+    const [before, after, author] = await Promise.all([
       kind === 'created' ? null : read(key, { revision: revision.number - 1 }),
       kind === 'deleted' ? null : read(key, { revision: revision.number }),
+      get('revision', { at: revision.number, consistency: consistency() }).catch(() => ({})),
     ]);
     const prefix = revision.folder.startsWith(watched) ? revision.folder : watched;
     const mayRevert = revision.size > 1 && may('write', ofPrefix(prefix));
     const isChosen = await ask({
       title: keyName(key),
       isWide: true,
-      body: () => html`<p><span class="badge ${STYLES[kind]}">${kind}</span> in revision ${revision.number}${revision.time ? `, at ${time(revision.time)}` : ''}.
+      body: () => html`<p><span class="badge ${STYLES[kind]}">${kind}</span>${madeBy(author)} in revision ${revision.number}${revision.time ? `, at ${time(revision.time)}` : ''}.
           <a href=${link('keys', { key, tab: 'history' })}>See its history</a></p>
         ${diff(key, before?.value, after?.value)}
         ${mayRevert ? html`<p>This revision has changed ${plural(revision.size, 'key')}.

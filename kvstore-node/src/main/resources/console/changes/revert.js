@@ -8,11 +8,12 @@ import { entryOf } from '../core/store.js';
 import { diff } from '../values/diff-view.js';
 import { ask } from '../widgets/dialog.js';
 import { Element } from '../widgets/element.js';
-import { keyLink, keyName } from '../widgets/names.js';
+import { keyLink, keyName, madeBy } from '../widgets/names.js';
 import { empty, failure, notice } from '../widgets/states.js';
 import './reach.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Entry } from '../core/store.js' */
+/** @import { Author } from '../widgets/names.js' */
 
 /** All differences are counted, but only so many are kept to be shown. */
 const MAX_SHOWN = 200;
@@ -27,7 +28,7 @@ const STEPS = {
   keep: { verb: 'keep', style: '' },
 };
 
-/** @typedef {{ key: Bytes, step: keyof typeof STEPS, before?: Entry, after?: Entry, isOpen?: boolean }} Difference */
+/** @typedef {{ key: Bytes, step: keyof typeof STEPS, before?: Entry, after?: Entry, isOpen?: boolean, author?: Author }} Difference */
 
 /** Compares a prefix with an earlier point, and writes the old values again. */
 class Revert extends Element {
@@ -41,8 +42,12 @@ class Revert extends Element {
   /** @type {{ to: string, plan_revision: string } | undefined} set when the comparison is complete */
   #plan;
   #isAtomic = false;
+  /** The revision of the newer state. */
+  #newer = '';
   /** When the revision was written, if the node knows that. */
   #when = '';
+  /** @type {Author | undefined} who made the revision to undo */
+  #author;
   /** @type {{ reverted: number, leftCount: number, left: Bytes[], cursor?: string, isDone: boolean } | undefined} */
   #result;
   /** @type {unknown} */
@@ -82,8 +87,10 @@ class Revert extends Element {
   async #compare() {
     let page = await get('diff', { ...this.#scope, from: this.undo ? undefined : this.point }, this.#left.signal);
     const plan = { to: page.from_revision, plan_revision: page.revision };
+    this.#newer = page.revision;
     const dated = await get('revision', { at: this.undo ?? plan.to }, this.#left.signal).catch(() => ({}));
     this.#when = dated.time ? `(${time(dated.time)}, ${ago(dated.time)})` : '';
+    this.#author = this.undo ? dated : undefined;
     for (;;) {
       for (const item of page.items) this.#add(item);
       this.requestUpdate();
@@ -151,6 +158,8 @@ class Revert extends Element {
 
   render() {
     if (hasCode(this.#error, 'compacted')) {
+      const { message } = /** @type {Error} */ (this.#error);
+      if (message.endsWith('nothing was compacted')) return notice('warning', `${message}. Choose a later time, or a revision.`);
       return notice('warning', html`The history of that time is compacted. If you have an archive, run <code>${this.#command}</code>.
         <kv-reach .path=${this.path}></kv-reach>`);
     }
@@ -162,7 +171,7 @@ class Revert extends Element {
     return html`
       ${this.#result ? notice('warning', `The revert is not complete: ${count(this.#result.reverted)} of ${plural(this.#writes, 'key')} so far.`) : nothing}
       <div class="toolbar plan">
-        <span role="status">${this.#plan ? html`${this.undo ? 'Undoing' : 'Going back to'} <strong>revision ${this.undo ?? this.#plan.to}</strong> ${this.#when} ${this.#summary}.` : `Comparing… ${plural(total, 'difference')} so far`}</span>
+        <span role="status">${this.#plan ? html`${this.undo ? 'Undoing' : 'Going back to'} <strong>revision ${this.undo ?? this.#plan.to}</strong>${madeBy(this.#author)} ${this.#when} ${this.#summary}.` : `Comparing… ${plural(total, 'difference')} so far`}</span>
         ${mayApply ? html`<button class="primary" @click=${this.#confirm}>Revert ${plural(this.#writes, 'key')}…</button>` : nothing}
       </div>
       <div class="viewport">
@@ -174,12 +183,16 @@ class Revert extends Element {
   /** @param {Difference} difference */
   #difference(difference) {
     const { key, step, before, after, isOpen } = difference;
-    const opened = () => {
+    const opened = async () => {
       difference.isOpen = true;
+      this.requestUpdate();
+      const query = { key_base64: btoa(key), limit: 1, cursor: this.#newer };
+      difference.author ??= (await get('history', query, this.#left.signal).catch(() => ({}))).items?.[0];
       this.requestUpdate();
     };
     return html`<details @toggle=${opened}>
       <summary><span class="badge ${STEPS[step].style}">${STEPS[step].verb}</span> ${keyName(key)}</summary>
+      ${madeBy(difference.author) ? html`<p class="muted">Last changed${madeBy(difference.author)}.</p>` : nothing}
       ${isOpen ? diff(key, after?.value, before?.value) : nothing}
     </details>`;
   }

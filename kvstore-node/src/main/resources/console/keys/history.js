@@ -8,13 +8,14 @@ import { Poll } from '../core/poll.js';
 import { may, ofKey } from '../core/session.js';
 import { diff } from '../values/diff-view.js';
 import { Element } from '../widgets/element.js';
+import { madeBy } from '../widgets/names.js';
 import { empty, loaded } from '../widgets/states.js';
 import { restore } from './restore.js';
 /** @import { Bytes } from '../core/bytes.js' */
 
 const PAGE_VERSIONS = 10;
 
-/** @typedef {{ mod_revision: string, version?: string, time?: string, lease?: string, value?: Bytes }} Version without a value if deleted */
+/** @typedef {{ mod_revision: string, version?: string, time?: string, lease?: string, value?: Bytes, user?: string, lease_expired?: boolean }} Version without a value if deleted */
 
 /** The versions of a key, newest first, each with what it changed. */
 class History extends Element {
@@ -68,12 +69,12 @@ class History extends Element {
   }
 
   /** @param {Version} version @param {Version | undefined} previous */
-  #version({ mod_revision, version, time: written, value, lease }, previous) {
+  #version({ mod_revision, version, time: written, value, lease, ...author }, previous) {
     const [change, style] = value === undefined ? ['deleted', 'critical'] : version === '1' ? ['created', 'ok'] : ['changed', 'accent'];
     const mayRestore = value !== undefined && mod_revision !== this.newest && may('write', ofKey(this.key));
     return html`<li>
       <div class="toolbar">
-        <span><span class="badge ${style}">${change}</span> <strong>Revision ${mod_revision}</strong>
+        <span><span class="badge ${style}">${change}</span> <strong>Revision ${mod_revision}</strong>${madeBy(author)}
           <span class="muted">${[written && time(written), value !== undefined && size(value.length), lease && 'with a lease'].filter(Boolean).join(' · ')}</span></span>
         ${mayRestore ? html`<button class="plain" @click=${() => restore(this.key, Math.max(Number(mod_revision), this.#poll.value?.oldest ?? 0))}>Restore…</button>` : nothing}
       </div>

@@ -17,6 +17,11 @@ export const keyName = (bytes) => html`<bdi class="key" dir="ltr">${visible(byte
 /** @param {string} text */
 export const name = (text) => html`<bdi>${visible(fromText(text))}</bdi>`;
 
+/** @typedef {{ user?: string, lease_expired?: boolean }} Author */
+
+/** Says who made a change, after a space; nothing if that is unknown. @param {Author} [author] */
+export const madeBy = ({ user, lease_expired } = {}) => (user ? html` by <strong>${name(user)}</strong>` : lease_expired ? ' by the expiry of a lease' : '');
+
 /** @param {Bytes} key */
 export const keyLink = (key) => html`<a href=${link('keys', { key })}>${keyName(key)}</a>`;
 

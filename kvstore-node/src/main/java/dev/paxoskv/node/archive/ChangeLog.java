@@ -1,5 +1,6 @@
 package dev.paxoskv.node.archive;
 
+import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Outcome;
@@ -19,6 +20,9 @@ import java.util.function.Supplier;
  * a lease had. Used by one thread.
  */
 public final class ChangeLog {
+
+    private static final String FOLLOW = "follow";
+    private static final String EXPIRY = "lease-expiry";
     private final ArchiveFiles files;
     private final Catalog catalog;
     private final byte[] prefix;
@@ -36,7 +40,13 @@ public final class ChangeLog {
      * @param request the kind of the request, such as {@code txn} or {@code lease-expiry}
      * @param version the new version, or a tombstone
      */
-    public record Change(long millis, String user, String request, byte[] key, Version version) {}
+    public record Change(long millis, String user, String request, byte[] key, Version version) {
+
+        /** The follower of an etcd only copies what others have written. */
+        public Author author() {
+            return request.equals(EXPIRY) ? Author.EXPIRY : request.equals(FOLLOW) ? Author.UNKNOWN : Author.of(user);
+        }
+    }
 
     /**
      * A change of users, roles, quotas or classes. It creates no revision.
@@ -173,10 +183,10 @@ public final class ChangeLog {
             case Operation.Put _ -> "put";
             case Operation.DeleteRange _ -> "delete";
             case Operation.Txn txn -> request(txn);
-            case FollowOperation _ -> "follow";
+            case FollowOperation _ -> FOLLOW;
             case Operation.TokenWrite _ -> "token-write";
             case Operation.RevokeLease _ -> "lease-revoke";
-            case Operation.LeaseOperation _ -> "lease-expiry";
+            case Operation.LeaseOperation _ -> EXPIRY;
             case Operation.Range _,
                     Operation.Compact _,
                     Operation.OpenSession _,

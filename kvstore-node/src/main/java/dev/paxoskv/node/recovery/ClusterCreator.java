@@ -115,6 +115,11 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
         filler().sessions(part);
     }
 
+    @Override
+    public void authors(byte[] part) {
+        filler().authors(part);
+    }
+
     /** Makes it durable, once the whole snapshot was read and was right. */
     Created complete() {
         SnapshotHeader header = filler().complete();

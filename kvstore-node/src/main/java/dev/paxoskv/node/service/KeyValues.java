@@ -5,6 +5,7 @@ import dev.paxoskv.node.browse.Grouping;
 import dev.paxoskv.node.browse.Search;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
+import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Compare;
@@ -212,7 +213,12 @@ public final class KeyValues {
     }
 
     /** The versions of a key, the newest first. They can only be read while the encoder runs. */
-    public record History(long revision, long compactRevision, RevisionTimes times, VersionCursor versions) {}
+    public record History(
+            long revision,
+            long compactRevision,
+            RevisionTimes times,
+            LongFunction<Author> authors,
+            VersionCursor versions) {}
 
     /** Reads the versions of a key at or below a revision. */
     public <T> CompletableFuture<T> history(
@@ -224,6 +230,7 @@ public final class KeyValues {
                         view.revision(),
                         view.compactRevision(),
                         view.times(),
+                        view::authorOf,
                         Meter.sent(request, view.history(key, from))));
             }
         });

@@ -6,6 +6,7 @@ import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.TimeException.Kind;
+import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -29,15 +30,15 @@ public final class PointsInTime {
         this.log = log;
     }
 
-    /** A revision that can be read, and the second in which it was written if that is known. */
-    public record Point(long revision, @Nullable Instant time) {}
+    /** A revision that can be read, the second in which it was written if that is known, and who made it. */
+    public record Point(long revision, @Nullable Instant time, Author author) {}
 
     /** Finds the revision of a point. Fails with a {@link TimeException} or a {@link StoreException} if it cannot be read. */
     public CompletableFuture<Point> resolve(RequestContext request, PointInTime point, Consistency consistency) {
         return access.read(request, consistency, view -> {
             view.authorization().requireLogin();
             long revision = revision(view, point, log.clock());
-            return new Point(revision, timeOf(view.times(), revision));
+            return new Point(revision, timeOf(view.times(), revision), view.authorOf(revision));
         });
     }
 
@@ -82,12 +83,12 @@ public final class PointsInTime {
         return switch (view.times().at(time.toEpochMilli(), clock.millis())) {
             case RevisionTimes.Found(long revision) -> {
                 if (revision < view.compactRevision()) {
-                    throw tooEarly(time, "revision " + view.compactRevision());
+                    throw tooEarly(view, time, "revision " + view.compactRevision());
                 }
                 yield revision;
             }
             case RevisionTimes.TooEarly(long millis) ->
-                throw tooEarly(time, Instant.ofEpochMilli(millis + 1).toString());
+                throw tooEarly(view, time, Instant.ofEpochMilli(millis + 1).toString());
             case RevisionTimes.NoTimes() ->
                 throw new TimeException(
                         Kind.UNKNOWN,
@@ -102,8 +103,12 @@ public final class PointsInTime {
         };
     }
 
-    private static TimeException tooEarly(Instant time, String start) {
-        return new TimeException(
-                Kind.TOO_EARLY, time + " is before the history of the store, which starts at " + start);
+    private static TimeException tooEarly(ReadView view, Instant time, String start) {
+        String finding = time + " is before the history of the store, which starts at " + start;
+        if (view.compactRevision() > 1) {
+            return new TimeException(Kind.TOO_EARLY, finding);
+        }
+        String cause = view.times().firstRevision() <= 1 ? "the cluster is younger" : "earlier revisions have no time";
+        return new TimeException(Kind.BEFORE_START, finding + ": " + cause + ", and nothing was compacted");
     }
 }

@@ -7,6 +7,8 @@ public final class TimeException extends RuntimeException {
     public enum Kind {
         /** The time is before the retained history. */
         TOO_EARLY,
+        /** The time is before the first one that was recorded, so a longer retention would not help. */
+        BEFORE_START,
         /** The time has not come yet. */
         FUTURE,
         /** The start of a period is after its end. */

@@ -3,6 +3,7 @@ package dev.paxoskv.node.snapshot;
 import dev.paxoskv.node.statemachine.CapturedState;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
+import java.util.Arrays;
 
 /**
  * The frames of a captured state. Each frame is created when it is requested, with its own cursor, so no state is kept
@@ -20,6 +21,9 @@ public final class CapturedFrames implements FrameSource {
 
     /** The maximum size of the compacted values that a frame of the changes passes. */
     private static final int MOST_SKIPPED_BYTES = 4 << 20;
+
+    /** A receiver that resumes sends a position back, in a first message that should be small. */
+    private static final int AUTHOR_BYTES = 8 << 10;
 
     private final CapturedState state;
     private final SnapshotHeader header;
@@ -143,12 +147,29 @@ public final class CapturedFrames implements FrameSource {
 
     private Frame sessions(FramePosition position) {
         byte[] table = state.sessions();
-        int from = (int) Math.min(position.number(), table.length);
+        if (position.number() >= table.length) {
+            return authors(position, position.number() - table.length);
+        }
+        int from = (int) position.number();
         int length = Math.min(Frame.FULL_BYTES, table.length - from);
-        boolean last = from + length == table.length;
+        boolean last = from + length == table.length && state.authors().length == 0;
         FramePosition next =
                 last ? position.thenNextSection(header.format()) : position.then(new byte[0], from + length);
         return frame(position, next, length, new FrameOutput().putBytes(table, from, length));
+    }
+
+    /**
+     * The authors follow the tables, in the key of the next position. Older releases ignore that field in this section, and
+     * would reject a new section or longer tables.
+     */
+    private Frame authors(FramePosition position, long offset) {
+        byte[] authors = state.authors();
+        int from = (int) Math.min(offset, authors.length);
+        byte[] part = Arrays.copyOfRange(authors, from, Math.min(from + AUTHOR_BYTES, authors.length));
+        FramePosition next = part.length == 0
+                ? position.thenNextSection(header.format())
+                : position.then(part, position.number() + part.length);
+        return frame(position, next, 0, new FrameOutput());
     }
 
     /** The result of creating a frame: its content, and the next position. */

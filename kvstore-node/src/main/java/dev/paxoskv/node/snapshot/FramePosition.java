@@ -27,7 +27,8 @@ public final class FramePosition {
      *
      * @param index the number of frames before it
      * @param section the section of the frame
-     * @param key for versions by key, the key with which it starts; in the changes, the sub-revision
+     * @param key for versions by key, the key with which it starts; in the changes, the sub-revision; in the session table,
+     *     the part of the authors that the frame before it carries
      * @param number in the history and the changes, the revision with which it starts; in the session table, the byte
      */
     FramePosition(long index, Section section, byte[] key, long number) {

@@ -132,6 +132,7 @@ public final class SnapshotReader {
         in.requireEnd();
         sessionBytes += part.length;
         sink.sessions(part);
+        sink.authors(next.key());
         return next;
     }
 

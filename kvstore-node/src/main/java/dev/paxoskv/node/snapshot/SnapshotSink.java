@@ -19,4 +19,7 @@ public interface SnapshotSink {
 
     /** The next part of the session table. */
     default void sessions(byte[] part) {}
+
+    /** The next part of the authors of revisions. A snapshot may have none. */
+    default void authors(byte[] part) {}
 }

@@ -16,6 +16,7 @@ public final class StateFiller implements SnapshotSink {
     private final Limits limits;
     private final boolean withSessions;
     private final ByteArrayOutputStream sessions = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream authors = new ByteArrayOutputStream();
     private @Nullable SnapshotHeader header;
 
     private StateFiller(StateSink sink, Limits limits, boolean withSessions) {
@@ -62,6 +63,11 @@ public final class StateFiller implements SnapshotSink {
         sessions.writeBytes(part);
     }
 
+    @Override
+    public void authors(byte[] part) {
+        authors.writeBytes(part);
+    }
+
     /**
      * Writes the counters and the sessions, once the snapshot is complete.
      *
@@ -74,6 +80,7 @@ public final class StateFiller implements SnapshotSink {
         }
         byte[] tables = sessions.toByteArray();
         StateRestorer.complete(sink, begun.counters(), withSessions ? tables : StateRestorer.withoutSessions(tables));
+        StateRestorer.addAuthors(sink, authors.toByteArray());
         return begun;
     }
 }

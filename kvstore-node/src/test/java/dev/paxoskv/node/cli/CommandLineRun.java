@@ -63,7 +63,8 @@ public record CommandLineRun(int exitCode, byte[] output, String errors) {
         var _ = execute(InputStream.nullInputStream(), output, OutputStream.nullOutputStream(), arguments);
     }
 
-    private static int execute(InputStream in, OutputStream out, OutputStream err, String... arguments) {
+    /** Runs a command in this process, and returns its exit code. */
+    public static int execute(InputStream in, OutputStream out, OutputStream err, String... arguments) {
         Console console = new Console(in, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
         return PaxosKv.commandLine(console, arguments).execute(arguments);
     }

@@ -71,6 +71,13 @@ class ConsoleLoginIT extends ConsoleTestBase {
 
         browser.click("aside a", "Changes");
         browser.awaitText("kv-feed", "red");
+        browser.click("kv-feed button.row", "app/color");
+        browser.awaitText("dialog", "by alice");
+        browser.click("dialog a", "See its history");
+        browser.awaitText("kv-history", "by alice");
+        open("changes?view=revert&prefix=app/color&to=2");
+        browser.click("kv-revert summary", "app/color");
+        browser.awaitText("kv-revert", "Last changed by alice");
         browser.click("aside a", "Usage");
         browser.awaitText("#sizes", "app/");
         browser.awaitText("#hot-keys", "app/color");

@@ -210,4 +210,21 @@ class RoundTripTest {
     private NodeStorage open(String engine, String name) {
         return StorageEngines.named(engine).open(directory.resolve(name), StorageOptions.defaults());
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void authorsTravelBesideTheTables(SnapshotFormat format) throws IOException {
+        Sample sample = new Sample(new MemoryStateStore(), 1, 1, 1).writeAsUsers(2000);
+        MemoryStateStore to = new MemoryStateStore();
+        StateFiller filler = StateFiller.otherCluster(to.sink(), Limits.DEFAULT);
+        SnapshotFile.read(new ByteArrayInputStream(Snapshots.file(sample.capture(format))), filler);
+
+        assertThat(filler.complete().sessionBytes())
+                .as("what older releases read")
+                .isLessThan(1000);
+        StateMachine restored = new StateMachine(to, Limits.DEFAULT);
+        for (int user = 0; user < 2000; user++) {
+            assertThat(restored.view().authorOf(user + 2L).user()).isEqualTo("user" + user);
+        }
+    }
 }

@@ -10,6 +10,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import java.util.List;
 import java.util.Random;
@@ -72,6 +73,16 @@ final class Sample {
     Sample fill() {
         for (int key = 0; key < keys; key++) {
             apply(Operation.Put.of(key(key), value()));
+        }
+        machine.finishSlot(++slot);
+        return this;
+    }
+
+    /** Lets this many users write once each. */
+    Sample writeAsUsers(int users) {
+        machine.featureLevel(Limits.AUTH_LEVEL);
+        for (int user = 0; user < users; user++) {
+            apply(new Operation.OnBehalf(Principal.ofCertificate("user" + user), Operation.Put.of(key(0), value())));
         }
         machine.finishSlot(++slot);
         return this;

@@ -157,7 +157,15 @@ public final class Authorization {
 
     /** Users may see themselves. */
     public void requireSightOfUser(String name) {
-        require(user -> user.isAdministrator() || user.name().equals(name));
+        require(user -> sees(user, name));
+    }
+
+    boolean seesUser(String name) {
+        return check(user -> sees(user, name)) == null;
+    }
+
+    private static boolean sees(User user, String name) {
+        return user.isAdministrator() || user.name().equals(name);
     }
 
     /** Users may see the roles that they have. */

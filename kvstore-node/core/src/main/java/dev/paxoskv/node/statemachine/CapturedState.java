@@ -9,13 +9,14 @@ import dev.paxoskv.node.statemachine.store.StateView;
  * changes. A state machine on a copy of it ({@link StateRestorer}) continues from there, with the same
  * {@link StateMachine#stateHash()} and {@link StateMachine#chainHash()}.
  *
- * <p>Thread-safe for reading. It uses space until it is closed: {@code StateStore.pin()}. The two byte strings are shared
+ * <p>Thread-safe for reading. It uses space until it is closed: {@code StateStore.pin()}. The byte strings are shared
  * and must not be changed.
  */
 public final class CapturedState implements AutoCloseable {
     private final PinnedView pinned;
     private final byte[] counters;
     private final LazyBytes sessions;
+    private final LazyBytes authors;
     private final long appliedSlot;
     private final long revision;
     private final long compactRevision;
@@ -24,12 +25,14 @@ public final class CapturedState implements AutoCloseable {
             PinnedView pinned,
             byte[] counters,
             LazyBytes sessions,
+            LazyBytes authors,
             long appliedSlot,
             long revision,
             long compactRevision) {
         this.pinned = pinned;
         this.counters = counters;
         this.sessions = sessions;
+        this.authors = authors;
         this.appliedSlot = appliedSlot;
         this.revision = revision;
         this.compactRevision = compactRevision;
@@ -57,6 +60,11 @@ public final class CapturedState implements AutoCloseable {
     /** The length of {@link #sessions()}, without encoding them. */
     public int sessionBytes() {
         return sessions.length();
+    }
+
+    /** The authors of revisions, for {@link StateRestorer#addAuthors}; empty if none is known. */
+    public byte[] authors() {
+        return authors.get();
     }
 
     /** The last slot that was applied. */

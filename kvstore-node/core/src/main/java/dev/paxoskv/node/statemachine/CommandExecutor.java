@@ -127,10 +127,28 @@ final class CommandExecutor implements TxnPlan.Executor {
         long before = revisions.reached();
         Reply reply = run(operation, client);
         revisions.commit();
+        recordAuthor(operation, before);
         assert revisions.current() == (reply instanceof Failure ? before : reply.revision())
                 : reply.getClass().getSimpleName() + " after revision " + before + " left revision "
                         + revisions.current();
         return reply;
+    }
+
+
+    /** An expiry can make several revisions. The follower of an etcd only copies what others have written. */
+    private void recordAuthor(Operation operation, long before) {
+        Author author = Author.UNKNOWN;
+        if (operation instanceof OnBehalf(Principal principal, Operation inner)
+                && !(inner instanceof FollowOperation)) {
+            author = Author.of(principal.user());
+        } else if (operation instanceof LeaseTime && auth.state().isEnabled()) {
+            author = Author.EXPIRY;
+        }
+        if (!author.equals(Author.UNKNOWN)) {
+            for (long revision = before + 1; revision <= revisions.current(); revision++) {
+                revisions.authors().add(revision, author);
+            }
+        }
     }
 
     private Reply run(Operation operation, Principal client) {

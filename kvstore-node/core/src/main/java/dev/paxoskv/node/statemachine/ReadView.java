@@ -45,6 +45,7 @@ public final class ReadView {
     private final long revision;
     private final long compactRevision;
     private final RevisionTimes times;
+    private final RevisionAuthors authors;
     private final long appliedSlot;
 
     ReadView(
@@ -61,6 +62,7 @@ public final class ReadView {
             long revision,
             long compactRevision,
             RevisionTimes times,
+            RevisionAuthors authors,
             long appliedSlot) {
         this.store = store;
         this.view = view;
@@ -75,6 +77,7 @@ public final class ReadView {
         this.revision = revision;
         this.compactRevision = compactRevision;
         this.times = times;
+        this.authors = authors;
         this.appliedSlot = appliedSlot;
     }
 
@@ -98,6 +101,7 @@ public final class ReadView {
                         revision,
                         compactRevision,
                         times,
+                        authors,
                         appliedSlot)
                 : this;
     }
@@ -123,6 +127,7 @@ public final class ReadView {
                 revision,
                 Math.min(compactRevision, held.compactRevision),
                 times,
+                authors,
                 appliedSlot);
     }
 
@@ -189,6 +194,13 @@ public final class ReadView {
     /** The times of the revisions. It may still have some that are compacted. */
     public RevisionTimes times() {
         return times;
+    }
+
+    /** Returns who made a revision. A user whom the reader may not see is unknown. */
+    public Author authorOf(long changeRevision) {
+        Author author = changeRevision > revision ? Author.UNKNOWN : authors.get(changeRevision);
+        String user = author.user();
+        return user == null || authorization().seesUser(user) ? author : Author.UNKNOWN;
     }
 
     /** The last applied slot of this view. */

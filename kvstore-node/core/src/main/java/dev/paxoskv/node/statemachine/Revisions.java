@@ -19,6 +19,7 @@ final class Revisions {
     private final StateHash chain;
     private final LeaseTable leases;
     private final QuotaTable quotas;
+    private final RevisionAuthors authors = new RevisionAuthors();
     private long revision = 1;
     private long compactRevision = NEVER;
     private RevisionTimes times = RevisionTimes.NONE;
@@ -56,6 +57,11 @@ final class Revisions {
     void compact(long newRevision) {
         assert compactRevision < newRevision && newRevision <= revision : "compacts at " + newRevision;
         compactRevision = newRevision;
+        authors.compact(newRevision);
+    }
+
+    RevisionAuthors authors() {
+        return authors;
     }
 
     RevisionTimes times() {

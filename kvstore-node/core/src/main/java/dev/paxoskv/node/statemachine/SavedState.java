@@ -14,6 +14,10 @@ final class SavedState {
 
     private static final String COUNTERS = "statemachine.counters";
     private static final String SESSIONS = "statemachine.sessions";
+
+    /** An entry of its own, which older releases ignore. */
+    static final String AUTHORS = "statemachine.authors";
+
     private static final int FORMAT = 1;
 
     private final StateStore store;
@@ -53,6 +57,10 @@ final class SavedState {
     void save(long appliedSlot) {
         store.putMeta(COUNTERS, counters(appliedSlot));
         store.putMeta(SESSIONS, tables());
+        LazyBytes authors = revisions.authors().encode();
+        if (authors.length() > 0 || store.meta(AUTHORS) != null) {
+            store.putMeta(AUTHORS, authors);
+        }
     }
 
     /** Writes the entries, for example those of a capture of another state machine. */
@@ -110,6 +118,10 @@ final class SavedState {
         RevisionTimesCodec.Decoded dated = RevisionTimesCodec.decode(followed.others());
         revisions.restore(saved.revision, saved.compactRevision, dated.times());
         chain.reset(saved.chainHash);
+        byte[] authors = store.meta(AUTHORS);
+        if (authors != null) {
+            revisions.authors().restore(authors, saved.revision);
+        }
         byte[] withoutQuotas = QuotaTableCodec.decode(ClassTableCodec.decode(dated.others(), classes), quotas);
         LeaseTableCodec.decode(AuthTableCodec.decode(withoutQuotas, auth), sessions, leases);
         leases.attachAll(store);

@@ -218,6 +218,7 @@ public final class StateMachine {
                 revisions.current(),
                 revisions.compacted(),
                 revisions.times(),
+                revisions.authors(),
                 slot);
     }
 
@@ -288,6 +289,7 @@ public final class StateMachine {
                 store.pin(),
                 saved.counters(appliedSlot()),
                 saved.tables(),
+                revisions.authors().encode(),
                 appliedSlot(),
                 revisions.current(),
                 Math.max(0, revisions.compacted()));

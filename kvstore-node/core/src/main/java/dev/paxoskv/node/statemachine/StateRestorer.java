@@ -25,6 +25,13 @@ public final class StateRestorer {
         SavedState.put(sink::putMeta, counters, sessions);
     }
 
+    /** Adds {@link CapturedState#authors()} to a state. */
+    public static void addAuthors(StateSink sink, byte[] authors) {
+        if (authors.length > 0) {
+            sink.putMeta(SavedState.AUTHORS, authors);
+        }
+    }
+
     /**
      * Returns a sink for a state that continues at a higher revision. Its versions keep their revisions. All earlier revisions
      * count as compacted, so clients that know them read everything again.

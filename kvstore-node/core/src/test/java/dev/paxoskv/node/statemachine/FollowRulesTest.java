@@ -18,14 +18,17 @@ import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
+import dev.paxoskv.node.statemachine.command.Operation.OnBehalf;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
+import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply.FollowReply;
 import dev.paxoskv.node.statemachine.command.Survey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the state machine does while it follows an etcd. */
@@ -294,5 +297,17 @@ class FollowRulesTest {
             assertThat(ExportedState.of(state.sessions()).leases())
                     .hasSize(view().leases().size());
         }
+    }
+
+    @Test
+    void theFollowerIsNotTheAuthorOfWhatItCopies() {
+        Random random = new Random(1);
+        Change put = Stream.generate(() -> change(new Machine(), random))
+                .filter(each -> !(each instanceof Deleted))
+                .findFirst()
+                .orElseThrow();
+        passes(new OnBehalf(Principal.ofCertificate("root"), next(List.of(), List.of(List.of(put)), List.of(1L, 2L))));
+        assertThat(view().revision()).isEqualTo(2);
+        assertThat(view().authorOf(2)).isEqualTo(Author.UNKNOWN);
     }
 }

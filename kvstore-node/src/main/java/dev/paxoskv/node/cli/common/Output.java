@@ -95,4 +95,11 @@ public final class Output {
         continued = true;
         console.out().writeBytes(Yaml.print(document).getBytes(UTF_8));
     }
+
+    /** Whether a person reads the output of this process. */
+    @SuppressWarnings("SystemConsoleNull") // it is null without a terminal since Java 25
+    public static boolean isOnTerminal() {
+        java.io.Console terminal = System.console();
+        return terminal != null && terminal.isTerminal();
+    }
 }

@@ -6,6 +6,7 @@ import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.HistoryPage;
+import dev.paxoskv.node.cli.client.AuthorColumn;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.Received;
@@ -46,7 +47,12 @@ public final class HistoryCommand extends ClientCommand {
     private TimeColumn time = new TimeColumn();
 
     @Mixin
+    private AuthorColumn authors = new AuthorColumn();
+
+    @Mixin
     private Output output = new Output();
+
+    private boolean showsAuthors;
 
     public HistoryCommand(Console console) {
         super(console);
@@ -71,6 +77,8 @@ public final class HistoryCommand extends ClientCommand {
                     .with("limit", Math.min(left, PAGE))
                     .with("cursor", cursor);
             Received<HistoryPage> page = Received.of(client.send(call), HistoryPage.class);
+            showsAuthors |= authors.isShown(
+                    page.value().items().stream().anyMatch(each -> each.user() != null || each.leaseExpired()));
             for (Received<HistoryPage.Version> version : page.each(HistoryPage::items)) {
                 print(version.value(), version.json());
                 left--;
@@ -97,7 +105,8 @@ public final class HistoryCommand extends ClientCommand {
                     ? OneLine.revisions(version.modRevision(), version.version(), version.lease())
                             .substring(1)
                     : Long.toString(version.modRevision());
-            output.print(console, time.of(version.time()) + before + "\t" + value, "", () -> json);
+            String author = showsAuthors ? AuthorColumn.of(version) + "\t" : "";
+            output.print(console, time.of(version.time()) + author + before + "\t" + value, "", () -> json);
         } else if (!deleted) {
             Output.printBytes(console, version.value().toByteArray());
         }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.keys;
 
+import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.input.Times;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +17,9 @@ final class TimeColumn {
 
     /** Returns the start of a line. {@code --at} accepts the text. */
     String of(@Nullable Instant time) {
-        if (!(wanted == null ? isOnTerminal() : wanted)) {
+        if (!(wanted == null ? Output.isOnTerminal() : wanted)) {
             return "";
         }
         return time == null ? "-\t" : Times.local(time.toEpochMilli()) + "\t";
-    }
-
-    @SuppressWarnings("SystemConsoleNull") // it is null without a terminal since Java 25
-    private static boolean isOnTerminal() {
-        java.io.Console terminal = System.console();
-        return terminal != null && terminal.isTerminal();
     }
 }

@@ -123,6 +123,7 @@ public final class WatchCommand extends ClientCommand {
     }
 
     private static ObjectNode withRevision(WatchEvent event, ObjectNode change) {
-        return OutputJson.of(new RevisionTime(event.revision(), event.time())).setAll(change);
+        return OutputJson.of(new RevisionTime(event.revision(), event.time(), null, null))
+                .setAll(change);
     }
 }

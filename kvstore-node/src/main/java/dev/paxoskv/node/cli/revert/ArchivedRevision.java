@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.revert;
 import dev.paxoskv.node.archive.ChangeLog;
 import dev.paxoskv.node.archive.Gap;
 import dev.paxoskv.node.revert.Difference;
+import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class ArchivedRevision implements ChangeLog.Reader {
     private final Consumer<String> warnings;
     private final Map<byte[], Fate> keys = new TreeMap<>(Keys::compare);
     private long millis;
+    private Author author = Author.UNKNOWN;
     private long knownUpTo;
     private boolean deleted;
 
@@ -39,6 +41,7 @@ final class ArchivedRevision implements ChangeLog.Reader {
             keys.put(change.key(), change.version().isTombstone() ? Fate.DELETED : Fate.WRITTEN);
             deleted |= change.version().isTombstone();
             millis = change.millis();
+            author = change.author();
             return true;
         }
         changedLater(change.key());
@@ -71,6 +74,10 @@ final class ArchivedRevision implements ChangeLog.Reader {
 
     boolean isEmpty() {
         return keys.isEmpty();
+    }
+
+    Author author() {
+        return author;
     }
 
     OptionalLong millis() {

@@ -14,12 +14,14 @@ import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.DiffPage;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.client.model.TxnResult;
+import dev.paxoskv.node.cli.client.AuthorColumn;
 import dev.paxoskv.node.cli.client.BulkWrites;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.Console;
@@ -28,12 +30,14 @@ import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
+import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -82,12 +86,40 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
 
     /** Returns when a revision was written. Empty if the cluster does not know that, or is too old to say it. */
     OptionalLong timeOf(long revision) {
+        Instant time = describe(revision).map(RevisionTime::time).orElse(null);
+        return time == null ? OptionalLong.empty() : OptionalLong.of(time.toEpochMilli());
+    }
+
+    Author authorOf(long revision) {
+        return describe(revision)
+                .map(known -> new Author(known.user(), Objects.equals(known.leaseExpired(), true)))
+                .orElse(Author.UNKNOWN);
+    }
+
+    private Optional<RevisionTime> describe(long revision) {
+        return lookUp(KeyCalls.revision(revision, null), RevisionTime.class);
+    }
+
+    /** Names who made the newer state of a key. For a missing key, that is who deleted it last. */
+    String lastAuthor(Difference difference) {
+        KeyValue now = difference.after();
+        Call call = KeyCalls.history(Bytes.of(difference.key()))
+                .with("limit", 1)
+                .with("cursor", now == null ? null : Long.toString(now.modRevision()));
+        return lookUp(call, HistoryPage.class)
+                .flatMap(page -> page.items().stream().findFirst())
+                .filter(last -> now == null ? last.deleted() : last.modRevision() == now.modRevision())
+                .map(AuthorColumn::of)
+                .orElse(AuthorColumn.UNKNOWN);
+    }
+
+    /** Asks for a detail that a plan can do without. */
+    private <T> Optional<T> lookUp(Call call, Class<T> type) {
         try {
-            Answer answer = client.answer(KeyCalls.revision(revision, null));
-            Instant time = answer.isSuccess() ? answer.as(RevisionTime.class).time() : null;
-            return time == null ? OptionalLong.empty() : OptionalLong.of(time.toEpochMilli());
+            Answer answer = client.answer(call);
+            return answer.isSuccess() ? Optional.of(answer.as(type)) : Optional.empty();
         } catch (UnavailableException _) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
     }
 
@@ -180,6 +212,18 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
     /** Retries also after an unknown outcome: if the transaction was executed, its conditions fail. */
     @Override
     public boolean write(List<Step> steps) {
+        return BulkWrites.commitIfAdmitted(client, console, transaction(steps))
+                .orElseThrow(Batches.TooLargeException::new)
+                .succeeded();
+    }
+
+    /** The same without a retry after an unknown outcome, so false means that nothing was written. */
+    boolean writeOnce(List<Step> steps) {
+        return client.send(KeyCalls.txn(Wire.write(transaction(steps))), TxnResult.class)
+                .succeeded();
+    }
+
+    private static TxnBody transaction(List<Step> steps) {
         List<TxnBody.Condition> conditions = new ArrayList<>();
         List<TxnBody.Step> operations = new ArrayList<>();
         for (Step step : steps) {
@@ -192,9 +236,7 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
                             ? new TxnBody.Step(null, /* delete= */ only(key), null)
                             : new TxnBody.Step(new TxnBody.Put(key, Bytes.of(value), null), null, null));
         }
-        return BulkWrites.commitIfAdmitted(client, console, new TxnBody(conditions, operations, List.of()))
-                .orElseThrow(Batches.TooLargeException::new)
-                .succeeded();
+        return new TxnBody(conditions, operations, List.of());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.DamagedFileException;
 import dev.paxoskv.node.archive.Replay;
+import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.PointArguments;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.revert.ClusterKeys.NoHistoryException;
@@ -13,6 +14,7 @@ import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Selection;
+import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
@@ -44,6 +46,9 @@ final class Differences {
     private long revision;
     private String description = "";
     private boolean begun;
+
+    /** Who made the revision to undo. */
+    private Author author = Author.UNKNOWN;
 
     Differences(
             Console console,
@@ -82,6 +87,7 @@ final class Differences {
         revision = client.revisionAt(point);
         OptionalLong written = client.timeOf(selection.oneRevision() ? revision + 1 : revision);
         if (selection.oneRevision()) {
+            author = client.authorOf(revision + 1);
             client.changesOf(revision + 1, selection, this::pass);
         } else if (selection.followsDeletions()) {
             client.deletedSince(revision, selection, last -> pass(new Difference(last, null, false)));
@@ -89,6 +95,14 @@ final class Differences {
             compare(client.keys(selection, revision), this::pass);
         }
         finish(written);
+    }
+
+    boolean readsAllKeys() {
+        return selection.prefix().length == 0;
+    }
+
+    boolean isHistoryComplete() {
+        return client.oldestRevision(selection) == 1;
     }
 
     /** Says how far back the cluster can go. */
@@ -113,6 +127,7 @@ final class Differences {
         ArchivedRevision undone = null;
         if (selection.oneRevision() && point instanceof PointInTime.Revision(long before)) {
             undone = changesOf(before + 1, archive, isOwn, clock, work);
+            author = undone.author();
         }
         try (Replay state = archive.keysAt(point, clock, work)) {
             revision = revisionIn(state);
@@ -212,7 +227,7 @@ final class Differences {
         String when =
                 written.isPresent() ? "written at " + Times.withAge(written.getAsLong()) : "whose time is unknown";
         if (selection.oneRevision()) {
-            description = "the state before revision " + (revision + 1) + ", " + when;
+            description = "the state before revision " + (revision + 1) + ", " + when + ", made by " + authorText();
             if (!begun) {
                 warn("revision " + (revision + 1) + " has no selected change of " + selected()
                         + ", or is already undone");
@@ -225,6 +240,13 @@ final class Differences {
                         + (selection.oneKey() ? ", or use --prefix" : ""));
             }
         }
+    }
+
+    private String authorText() {
+        String user = author.user();
+        return user != null
+                ? "the user " + OneLine.of(user)
+                : author.leaseExpired() ? "the expiry of a lease" : "an unknown user";
     }
 
     private String selected() {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.revert;
 
+import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.location.ArchiveLocation;
@@ -73,6 +74,13 @@ final class Past {
             }
         } catch (NoHistoryException missing) {
             throw explained(missing, differences);
+        } catch (PaxosKvException denied) {
+            if (!denied.code().equals("permission_denied") || !differences.readsAllKeys()) {
+                throw denied;
+            }
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    denied.getMessage() + ". This command reads all keys; give a KEY or a --prefix that you may read");
         }
     }
 
@@ -119,6 +127,11 @@ final class Past {
                     ExitCode.ERROR, "the cluster compacted its history during the comparison; run the command again");
         }
         long revision = differences.revision();
+        if (revision == 0 && differences.isHistoryComplete()) {
+            return new CommandFailure(
+                    ExitCode.ERROR,
+                    missing.getMessage() + ". Choose a later time, or a revision; revision 1 is the empty store");
+        }
         String reason = revision == 0
                 ? differences.point().text() + " is before the history"
                 : "revision " + revision + " is compacted";

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.revert;
 
 import dev.paxoskv.client.error.PaxosKvException;
+import dev.paxoskv.node.cli.client.AuthorColumn;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.PointArguments;
@@ -17,11 +18,15 @@ import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.PlanFile.Progress;
 import dev.paxoskv.node.revert.PlanSize;
 import dev.paxoskv.node.revert.Selection;
+import dev.paxoskv.node.revert.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -66,11 +71,19 @@ public final class RevertCommand extends ClientCommand {
     @Mixin
     private Past past = new Past();
 
+    @Mixin
+    private AuthorColumn authors = new AuthorColumn();
+
     @Option(names = "--dry-run", description = "Show the whole plan, and change nothing.")
     private boolean dryRun;
 
     @Option(names = "--yes", description = "Do not ask.")
     private boolean yes;
+
+    @Option(
+            names = "--atomic",
+            description = "Revert all selected keys in one transaction, or change nothing and exit with 4.")
+    private boolean atomic;
 
     @Option(
             names = "--include-leased",
@@ -84,16 +97,19 @@ public final class RevertCommand extends ClientCommand {
     private long seen;
     private PlanSize size = PlanSize.EMPTY;
 
+    /** The steps of an atomic revert, as far as they fit one transaction. */
+    private final List<Step> steps = new ArrayList<>();
+
     public RevertCommand(Console console) {
         super(console);
     }
 
     @Override
     public Integer call() {
-        if (resume != null && (keys.isGiven() || to != null || past.isGiven() || dryRun || includeLeased)) {
+        if (resume != null && (keys.isGiven() || to != null || past.isGiven() || dryRun || includeLeased || atomic)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--resume continues a plan: omit the keys, the point, --archive, --dry-run and --include-leased");
+                    "--resume continues a plan: omit the keys, the point, --archive, --dry-run, --atomic and --include-leased");
         }
         if (resume == null && !keys.namesKeys()) {
             throw new CommandFailure(ExitCode.USAGE, "give a KEY, --prefix or --undo; use --prefix '' for all keys");
@@ -120,6 +136,7 @@ public final class RevertCommand extends ClientCommand {
         try {
             String point = plan(client, file);
             console.err().println("the plan goes back to " + point);
+            checkComplete();
             if (!size.isOneTransaction()) {
                 console.err()
                         .println(
@@ -129,7 +146,7 @@ public final class RevertCommand extends ClientCommand {
             }
             confirmed = !dryRun && size.steps() > 0 && confirm();
         } finally {
-            if (!confirmed) {
+            if (!confirmed || atomic) {
                 Files.deleteIfExists(file);
             }
             Runtime.getRuntime().removeShutdownHook(discard);
@@ -137,8 +154,40 @@ public final class RevertCommand extends ClientCommand {
         if (!confirmed) {
             return ExitCode.OK;
         }
+        if (atomic) {
+            return executeAtomically(client);
+        }
         console.err().println("if this is interrupted, continue with: paxoskv revert --resume " + file);
         return execute(client, file);
+    }
+
+    private void checkComplete() {
+        long omitted = planned(Action.KEEP) + planned(Action.SKIP);
+        if (atomic && omitted > 0) {
+            throw notAtomic(omitted + " of " + seen + " keys have a later change or a lease");
+        }
+        if (atomic && !size.isOneTransaction()) {
+            throw notAtomic("the plan exceeds one transaction (128 keys, 1.5 MiB)");
+        }
+        if (planned(Action.KEEP) > 0) {
+            console.err()
+                    .println(
+                            "warning: this undoes " + (size.steps() == 0 ? "nothing" : "only a part")
+                                    + " of the revision, because of later changes; --atomic fails instead, and --to also undoes those");
+        }
+    }
+
+    private int executeAtomically(ClusterKeys client) {
+        steps.sort(Comparator.comparing(Step::grows)); // so that a quota that admits the result admits each step
+        if (!client.writeOnce(steps)) {
+            throw notAtomic("a key changed after the plan");
+        }
+        console.out().println("reverted " + steps.size() + " keys");
+        return ExitCode.OK;
+    }
+
+    private static CommandFailure notAtomic(String reason) {
+        return new CommandFailure(ExitCode.CONFLICT, "nothing was changed, because " + reason);
     }
 
     /** Writes and shows the plan, and returns the description of its point. */
@@ -147,7 +196,7 @@ public final class RevertCommand extends ClientCommand {
         PointInTime point = keys.point("--to", to);
         Differences differences;
         try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
-            differences = new Differences(console, client, selection, point, each -> add(plan, each));
+            differences = new Differences(console, client, selection, point, each -> add(client, plan, each));
             past.compare(console, client, differences);
             plan.finish();
         }
@@ -174,13 +223,22 @@ public final class RevertCommand extends ClientCommand {
         return planned(action) == 0 ? "" : ", " + planned(action) + text;
     }
 
-    private void add(PlanFile.Writer plan, Difference difference) {
+    /** Each author costs a request, so a terminal gets only the first ones by default. */
+    private String authorOf(ClusterKeys client, Difference difference) {
+        String author = authors.isShown(seen <= SHOWN_KEYS) ? client.lastAuthor(difference) : AuthorColumn.UNKNOWN;
+        return authors.isShown(!author.equals(AuthorColumn.UNKNOWN)) ? "\t" + author : "";
+    }
+
+    private void add(ClusterKeys client, PlanFile.Writer plan, Difference difference) {
         Action action = difference.action(includeLeased);
         if (++seen <= SHOWN_KEYS || dryRun) {
-            console.out().println(action.text() + "\t" + OneLine.of(difference.key()));
+            console.out().println(action.text() + "\t" + OneLine.of(difference.key()) + authorOf(client, difference));
         }
         planned.merge(action, 1L, Long::sum);
         size = action.writes() ? size.plus(difference.undo()) : size;
+        if (atomic && action.writes() && size.isOneTransaction()) {
+            steps.add(difference.undo());
+        }
         try {
             if (action.writes() && !dryRun) {
                 plan.add(difference.undo());

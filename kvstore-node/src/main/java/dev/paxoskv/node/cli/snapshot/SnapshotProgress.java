@@ -44,6 +44,11 @@ public final class SnapshotProgress implements SnapshotSink {
         sink.sessions(part);
     }
 
+    @Override
+    public void authors(byte[] part) {
+        sink.authors(part);
+    }
+
     private void step() {
         entries++;
         if (bar != null) {

@@ -16,9 +16,11 @@ import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.api.rest.openapi.Document;
 import dev.paxoskv.node.api.rest.openapi.Fields;
 import dev.paxoskv.node.api.rest.openapi.ResourceMethod;
+import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
+import dev.paxoskv.node.statemachine.command.Principal;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.enterprise.inject.spi.Bean;
@@ -185,6 +187,7 @@ class OpenApiTest extends HttpTestBase {
     void hasTheFieldsOfAnswers() throws Exception {
         byte[] binary = {(byte) 0xff};
         store.dateWrites(1_000_000);
+        writeAndExpireAsRoot("a".getBytes(UTF_8));
         put("a", "old");
         store.write(new DeleteRange("a".getBytes(UTF_8), new byte[0], false)).join();
         put("a", "new");
@@ -207,6 +210,22 @@ class OpenApiTest extends HttpTestBase {
         }
         compareWithRecord("errors", document.schema("Problem"), ProblemDetails.class);
         assertNoDifferences();
+    }
+
+    /** Gives the history of a key both kinds of authors. */
+    private void writeAndExpireAsRoot(byte[] key) {
+        Principal root = Principal.ofCertificate("root");
+        store.write(new GrantLease(2, 5)).join();
+        long renewals = store.applied().leases().renewals();
+        Stream.<Operation>of(
+                        new Operation.AddUser("root", key),
+                        new Operation.GrantRole("root", "root"),
+                        new Operation.SwitchAuth(true),
+                        new Operation.OnBehalf(root, new Put(key, key, 2, false, false, false)),
+                        new Operation.LeaseTime(1, renewals),
+                        new Operation.LeaseTime(1_000_000, renewals),
+                        new Operation.OnBehalf(root, new Operation.SwitchAuth(false)))
+                .forEach(operation -> store.write(operation).join());
     }
 
     /** The server streams these answers, and parses these requests, without the records of its clients. */

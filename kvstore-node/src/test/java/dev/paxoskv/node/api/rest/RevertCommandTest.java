@@ -14,7 +14,10 @@ import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.statemachine.command.Operation;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -157,6 +160,17 @@ class RevertCommandTest extends HttpTestBase {
         assertThat(answering("wonder\n", "revert --prefix other" + alice).errors())
                 .contains("HTTP 403");
         assertThat(answering("wonder\n", "revert --prefix app/" + alice).text()).endsWith("reverted 3 keys\n");
+
+        String undo = "revert --undo 8 --dry-run --authors --user alice --password-file -";
+        assertThat(answering("wonder\n", undo).errors()).contains("HTTP 403", "--prefix");
+        CommandLineRun plan = answering("wonder\n", undo + " --prefix app/");
+        assertThat(plan.errors()).contains("made by the user alice");
+        assertThat(plan.text()).startsWith("reset\tapp/a\talice\ndelete\tapp/b\talice\nrestore\tapp/c\talice\n");
+        answering("secret\n", "put app/c 4 --user root --password-file -");
+        String history = "history app/c --authors --password-file - --user ";
+        assertThat(answering("secret\n", history + "root").text())
+                .isEqualTo("root\t9\t4\nalice\t8\t\\deleted\n\\unknown\t6\t3\n");
+        assertThat(answering("wonder\n", history + "alice").text()).startsWith("\\unknown\t9\t4\nalice\t8");
     }
 
     @Test
@@ -167,10 +181,14 @@ class RevertCommandTest extends HttpTestBase {
         put("app/a", "wrong");
 
         assertThat(done("diff --from 2026-03-01T10:41:00Z")).isEqualTo("changed\tapp/a\n");
-        assertThat(paxoskv("diff --from -1h").errors()).contains("is before the history", "Add --archive");
+        assertThat(paxoskv("diff --from -1h").errors())
+                .contains("is before the history", "the cluster is younger")
+                .doesNotContain("retention");
         assertThat(paxoskv("diff --from 2999-01-01T00:00:00Z").errors()).contains("in the future");
         assertThat(done("revert --prefix app/ --to -1m --yes")).contains("back to revision 2", "reverted 1 keys");
         assertThat(done("get app/a")).isEqualTo("1");
+        done("compact 3");
+        assertThat(paxoskv("diff --from -1h").errors()).contains("is before the history", "Add --archive");
     }
 
     /** Archives a cluster that has app/a and 40 keys below app/b at revision 42, and deletes them a second later. */
@@ -372,5 +390,43 @@ class RevertCommandTest extends HttpTestBase {
         assertThat(run.errors()).contains("has a gap", "revisions 5 to 6");
         assertThat(done("get a")).isEqualTo("last");
         assertThat(directory.toFile().list()).containsExactly("archive");
+    }
+
+    @Test
+    void anAtomicUndoChangesAllKeysOrNone() {
+        put("a", "1");
+        put("b", "2");
+        store.write(new Operation.DeleteRange(new byte[1], new byte[1], false)).join();
+        assertThat(done("revert --undo 4 --atomic --yes")).endsWith("reverted 2 keys\n");
+        put("b", "later");
+
+        assertThat(paxoskv("revert --undo 5 --atomic --yes").exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(done("get a")).isEqualTo("1");
+        assertThat(paxoskv("revert --undo 5 --yes").errors()).contains("undoes only a part", "--atomic");
+
+        IntStream.range(0, 129).forEach(i -> put("many/" + i, "v"));
+        assertThat(paxoskv("revert --prefix many/ --to 7 --atomic --yes").errors())
+                .contains("nothing was changed", "exceeds");
+        assertThat(done("revert --prefix many/ --to 8 --atomic --yes")).endsWith("reverted 128 keys\n");
+    }
+
+    @Test
+    void anAtomicRevertFailsIfAKeyChangesDuringTheQuestion() {
+        makeMistakes();
+        @SuppressWarnings("InputStreamSlowMultibyteRead") // the command reads byte by byte
+        InputStream yes = new ByteArrayInputStream("y\n".getBytes(UTF_8)) {
+            @Override
+            public synchronized int read() {
+                put("app/c", "later");
+                return super.read();
+            }
+        };
+
+        String[] command = ("revert --prefix app/ --to 3 --atomic --endpoints " + serverUrl()).split(" ", -1);
+
+        assertThat(CommandLineRun.execute(
+                        yes, OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), command))
+                .isEqualTo(ExitCode.CONFLICT);
+        assertThat(done("diff --prefix app/ --from 3").lines()).isEqualTo(DIFFERENCES);
     }
 }

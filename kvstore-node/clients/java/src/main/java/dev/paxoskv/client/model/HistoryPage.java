@@ -17,10 +17,12 @@ public record HistoryPage(
         List<Version> items,
         @Nullable String cursor) {
     /**
-     * A write of the key, with the fields of an {@link Entry}. A deletion has only its {@code modRevision} and its
-     * time.
+     * A write of the key, with the fields of an {@link Entry}. A deletion has only its {@code modRevision}, its
+     * time and its author.
      *
      * @param time null if the store does not know it
+     * @param user who made the change; null if the store does not know it, or the client may not
+     * @param leaseExpired whether the store knows that the expiry of a lease deleted the key
      */
     public record Version(
             Bytes value,
@@ -29,5 +31,20 @@ public record HistoryPage(
             long version,
             @Nullable String lease,
             boolean deleted,
-            @Nullable Instant time) {}
+            @Nullable Instant time,
+            @Nullable String user,
+            boolean leaseExpired) {
+
+        /** Creates a version whose author is unknown. */
+        public Version(
+                Bytes value,
+                long createRevision,
+                long modRevision,
+                long version,
+                @Nullable String lease,
+                boolean deleted,
+                @Nullable Instant time) {
+            this(value, createRevision, modRevision, version, lease, deleted, time, null, false);
+        }
+    }
 }

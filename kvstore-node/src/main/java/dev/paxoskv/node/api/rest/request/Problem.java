@@ -327,6 +327,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
         String detail = String.valueOf(rejected.getMessage());
         return switch (rejected.kind()) {
             case TOO_EARLY -> none(410, "compacted", detail + MORE_HISTORY);
+            case BEFORE_START -> none(410, "compacted", detail);
             case FUTURE -> none(400, "future_time", detail);
             case BACKWARDS -> badRequest(detail);
             case UNKNOWN -> none(409, "time_unknown", detail);

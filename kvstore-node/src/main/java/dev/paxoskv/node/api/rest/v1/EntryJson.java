@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Utf8;
+import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.Version;
 import java.io.ByteArrayOutputStream;
@@ -36,7 +37,7 @@ final class EntryJson {
     }
 
     /** One version of a key, or its deletion. */
-    static void write(JsonGenerator json, Version version, @Nullable Instant time) throws IOException {
+    static void write(JsonGenerator json, Version version, @Nullable Instant time, Author author) throws IOException {
         json.writeStartObject();
         if (version.isTombstone()) {
             json.writeStringField("mod_revision", Long.toString(version.modRevision()));
@@ -46,6 +47,12 @@ final class EntryJson {
             writeRevisions(json, version.createRevision(), version.modRevision(), version.version(), version.lease());
         }
         writeTime(json, time);
+        if (author.user() != null) {
+            json.writeStringField("user", author.user());
+        }
+        if (author.leaseExpired()) {
+            json.writeBooleanField("lease_expired", true);
+        }
         json.writeEndObject();
     }
 

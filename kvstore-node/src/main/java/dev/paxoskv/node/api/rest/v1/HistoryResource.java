@@ -74,7 +74,8 @@ public class HistoryResource {
                 EntryJson.write(
                         json,
                         versions.version(),
-                        PointsInTime.timeOf(history.times(), versions.info().modRevision()));
+                        PointsInTime.timeOf(history.times(), versions.info().modRevision()),
+                        history.authors().apply(versions.info().modRevision()));
                 json.flush();
                 more = versions.next();
             }

@@ -37,7 +37,12 @@ public class RevisionResource {
     public CompletionStage<RevisionTime> revision(RoutingContext http) {
         Exchange exchange = Exchange.of(http).onlyReads();
         exchange.target().requireOnly("at", "consistency");
-        return resolve(services, exchange).thenApply(point -> new RevisionTime(point.revision(), point.time()));
+        return resolve(services, exchange)
+                .thenApply(point -> new RevisionTime(
+                        point.revision(),
+                        point.time(),
+                        point.author().user(),
+                        point.author().leaseExpired() ? Boolean.TRUE : null));
     }
 
     /** Starts a read, at the point {@code at} if the request has one. A cursor has its own revision. */

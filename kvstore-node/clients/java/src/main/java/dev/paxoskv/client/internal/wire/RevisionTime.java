@@ -4,8 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A revision, and when it was written.
+ * A revision, when it was written, and by whom.
  *
  * @param time null if the store does not know it
+ * @param user null if the store does not know it, or the client may not
+ * @param leaseExpired true if the revision is known to be the expiry of a lease; else null
  */
-public record RevisionTime(long revision, @Nullable Instant time) {}
+public record RevisionTime(
+        long revision,
+        @Nullable Instant time,
+        @Nullable String user,
+        @Nullable Boolean leaseExpired) {}

@@ -1,0 +1,29 @@
+package dev.paxoskv.node.cli.client;
+
+import dev.paxoskv.client.model.HistoryPage;
+import dev.paxoskv.node.cli.common.Output;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Who made a change, in a table. It is only there on request or on a terminal, because scripts count the columns. */
+public final class AuthorColumn {
+
+    /** No user looks like this, because a backslash in a name is escaped. */
+    public static final String UNKNOWN = "\\unknown";
+
+    @Option(
+            names = "--authors",
+            negatable = true,
+            description = "Show who made each change (default: on a terminal, if that is known).")
+    private @Nullable Boolean wanted;
+
+    /** Whether to show the column, given whether it is useful on a terminal. */
+    public boolean isShown(boolean isUseful) {
+        return wanted == null ? isUseful && Output.isOnTerminal() : wanted;
+    }
+
+    public static String of(HistoryPage.Version version) {
+        String user = version.user();
+        return user != null ? OneLine.of(user) : version.leaseExpired() ? "\\expired" : UNKNOWN;
+    }
+}
