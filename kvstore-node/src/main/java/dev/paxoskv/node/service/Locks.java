@@ -97,30 +97,17 @@ public final class Locks {
     public CompletableFuture<Attempt> tryAcquire(
             RequestContext request, byte[] name, long lease, byte[] value, Duration wait) {
         Queues own = queues(request);
-        return waiting(request, name, lease)
-                .thenCompose(found -> found.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> own.joinLazily(name, lease, value)))
-                .thenCompose(claim -> isFirst(request, own, claim, wait)
-                        .thenCompose(first -> first ? won(own, claim) : blocked(request, name, claim)));
+        CompletableFuture<Claim> place =
+                isKnown(Queues.key(name, lease)) ? own.poll(name, lease, value) : own.joinLazily(name, lease, value);
+        return place.thenCompose(claim -> isFirst(request, own, claim, wait)
+                .thenCompose(first -> first ? won(own, claim) : blocked(request, name, claim)));
     }
 
-    /** Finds the place of a client that polls, so that it adds nothing to the log. A new contender does not wait for a read. */
-    private CompletableFuture<Optional<Claim>> waiting(RequestContext request, byte[] name, long lease) {
-        ReadView applied = access.node().applied();
-        byte[] key = Queues.key(name, lease);
-        if (applied == null || !isKnown(applied, key)) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-        return access.readLong(
-                request.about(Queues.prefix(name)),
-                Consistency.LINEARIZABLE,
-                view -> Queues.waiting(view, name, lease));
-    }
-
-    /** Reads only the index in memory. */
-    private static boolean isKnown(ReadView view, byte[] key) {
+    /** A hint from the index in memory, so that a new contender does not wait for a read. */
+    private boolean isKnown(byte[] key) {
+        ReadView view = access.node().applied();
         try {
-            return view.count(key, Keys.successor(key)) > 0;
+            return view != null && view.count(key, Keys.successor(key)) > 0;
         } catch (ReadView.ExpiredException | DamagedStateException _) {
             return false;
         }

@@ -61,6 +61,13 @@ class EphemeralNodeIT {
     }
 
     @Test
+    void listensOnNoConfiguredPort() {
+        ProcessBuilder node = new ProcessBuilder(PROGRAM, "node", "--ephemeral");
+        node.environment().put("PAXOSKV_LISTEN_CLIENT_URLS", NODE.url);
+        assertThat(run(node).errors()).contains("remove the settings listen-*-urls");
+    }
+
+    @Test
     @Tag("full")
     void theExampleForPytestPassesAndLeavesNoFiles(@TempDir Path directory) throws IOException {
         assumeTrue(

@@ -21,6 +21,7 @@ import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Principal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,5 +113,15 @@ class LocksTest {
                 .isPresent();
         assertThatThrownBy(() -> Queues.waiting(store.applied().as(Principal.ofCertificate("reader")), NAME, 2))
                 .isInstanceOf(DeniedException.class);
+    }
+
+    @Test
+    void overloadedReadersDoNotKeepAWaiterFromAFreeLock() {
+        Queues busy = new Queues(store, store.watches(), _ -> {
+            throw new RejectedExecutionException();
+        });
+        poll(2, 0).join();
+        store.write(new RevokeLease(1)).join();
+        assertThat(busy.poll(NAME, 2, NAME).join().isFirst()).isTrue();
     }
 }

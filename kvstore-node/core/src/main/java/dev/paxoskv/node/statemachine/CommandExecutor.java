@@ -134,7 +134,6 @@ final class CommandExecutor implements TxnPlan.Executor {
         return reply;
     }
 
-
     /** An expiry can make several revisions. The follower of an etcd only copies what others have written. */
     private void recordAuthor(Operation operation, long before) {
         Author author = Author.UNKNOWN;

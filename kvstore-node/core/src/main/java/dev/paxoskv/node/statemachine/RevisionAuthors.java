@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class RevisionAuthors {
 
     /** Beyond this memory, the oldest authors are forgotten. It also limits what each checkpoint writes. */
-    static final int MAX_BYTES = 8 << 20;
+    static final int MAX_BYTES = 4 << 20;
 
     private static final int FORMAT = 1;
 

@@ -147,7 +147,7 @@ class RevisionAuthorsTest {
     /** The manual has these sizes. */
     @ParameterizedTest
     @Tag("ci")
-    @CsvSource({"1, 1302", "10, 1008121", "500, 2372866"})
+    @CsvSource({"1, 1302", "10, 1008121", "200, 1149543"})
     void storesAMillionRevisions(int users, int bytes) {
         RevisionAuthors authors = new RevisionAuthors();
         LongStream.rangeClosed(1, 1_000_000).forEach(revision -> authors.add(revision, inTurn(revision, users)));
@@ -168,7 +168,7 @@ class RevisionAuthorsTest {
         RevisionAuthors authors = new RevisionAuthors();
         LongStream.rangeClosed(1, 100_000).forEach(revision -> authors.add(revision, inTurn(revision, 20_000)));
         assertThat(authors.get(1)).isEqualTo(Author.UNKNOWN);
-        assertThat(authors.get(70_000)).isEqualTo(inTurn(70_000, 20_000));
+        assertThat(authors.get(90_000)).isEqualTo(inTurn(90_000, 20_000));
     }
 
     @Test

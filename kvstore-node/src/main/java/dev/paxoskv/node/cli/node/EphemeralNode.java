@@ -2,9 +2,12 @@ package dev.paxoskv.node.cli.node;
 
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.config.Address;
+import dev.paxoskv.node.config.Binds;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.config.Topology;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.network.Listener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -14,6 +17,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -73,13 +77,26 @@ final class EphemeralNode {
         }
     }
 
-    /** Variables and files can name a real cluster, which must not get a member that forgets everything. */
+    /** Variables and files can name a real cluster, which must not get a member that forgets everything, and its ports. */
     static void requireAlone(NodeConfig config) {
         if (!config.isAlone()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--ephemeral runs a single node; remove the settings that name a cluster, peers or seeds");
         }
+        Binds binds = config.binds();
+        Topology.Addresses own = config.topology().self();
+        if (!isOnly(own.peer(), binds.peers())
+                || !isOnly(own.grpc(), binds.clients())
+                || !binds.httpClients().isEmpty()
+                || !binds.metrics().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--ephemeral chooses the addresses; remove the settings listen-*-urls");
+        }
+    }
+
+    private static boolean isOnly(Address reserved, List<Listener> listeners) {
+        return listeners.stream().allMatch(each -> each.host().equals(HOST) && each.port() == reserved.port());
     }
 
     /** Prints the only line of the standard output. */

@@ -227,7 +227,7 @@ final class Differences {
         String when =
                 written.isPresent() ? "written at " + Times.withAge(written.getAsLong()) : "whose time is unknown";
         if (selection.oneRevision()) {
-            description = "the state before revision " + (revision + 1) + ", " + when + ", made by " + authorText();
+            description = "the state before revision " + (revision + 1) + ", " + when + authorText();
             if (!begun) {
                 warn("revision " + (revision + 1) + " has no selected change of " + selected()
                         + ", or is already undone");
@@ -245,8 +245,8 @@ final class Differences {
     private String authorText() {
         String user = author.user();
         return user != null
-                ? "the user " + OneLine.of(user)
-                : author.leaseExpired() ? "the expiry of a lease" : "an unknown user";
+                ? ", made by the user " + OneLine.of(user)
+                : author.leaseExpired() ? ", made by the expiry of a lease" : "";
     }
 
     private String selected() {

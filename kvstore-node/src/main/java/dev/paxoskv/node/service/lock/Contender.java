@@ -54,7 +54,7 @@ final class Contender {
     }
 
     /** Many contenders can look at the same time, and there are other long reads. */
-    private static boolean isOverload(@Nullable Throwable failure) {
+    static boolean isOverload(@Nullable Throwable failure) {
         return failure instanceof RejectedExecutionException || failure instanceof ReadView.ExpiredException;
     }
 

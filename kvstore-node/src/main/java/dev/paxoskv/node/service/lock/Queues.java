@@ -96,6 +96,17 @@ public final class Queues {
                         claim.isFirst() ? protectOrJoin(claim, name, value) : CompletableFuture.completedFuture(claim));
     }
 
+    /** Like {@link #joinLazily}, but a lease that already waits adds nothing to the log, unless the readers are overloaded. */
+    public CompletableFuture<Claim> poll(byte[] name, long lease, byte[] value) {
+        return state.get()
+                .thenApplyAsync(view -> waiting(view, name, lease), readers)
+                .exceptionallyCompose(failure -> Contender.isOverload(failure.getCause())
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure))
+                .thenCompose(found ->
+                        found.map(CompletableFuture::completedFuture).orElseGet(() -> joinLazily(name, lease, value)));
+    }
+
     private CompletableFuture<Claim> enter(byte[] name, long lease, byte[] value) {
         return writer.apply(joining(name, lease, value))
                 .thenApply(reply -> claim(prefix(name), key(name, lease), lease, done(reply)));
