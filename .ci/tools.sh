@@ -103,6 +103,7 @@ install_tools_of_full_tier() {
   install_package bsdtar libarchive-tools || skip "tests with the tar of macOS" bsdtar
   install_package zsh zsh || skip "tests of the completion in zsh" zsh
   install_package fish fish || skip "tests of the completion in fish" fish
+  install_package pytest python3-pytest || skip "tests of the example for pytest" pytest
 }
 
 install_browser() {
