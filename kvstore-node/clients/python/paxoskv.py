@@ -566,8 +566,8 @@ class _Heir(Protocol):
 
 class _Forks:
     def __init__(self) -> None:
-        self._process = os.getpid()
-        self._guards: dict[int, threading.Lock] = {}
+        self._process = self._begun = os.getpid()
+        self._guards: dict[int, threading.RLock] = {}
         self._sockets: WeakSet[socket.socket] = WeakSet()
         self._heirs: WeakSet[_Heir] = WeakSet()
 
@@ -583,8 +583,9 @@ class _Forks:
         process = os.getpid()
         if self._process == process:
             return
-        with self._guards.setdefault(process, threading.Lock()):
-            if self._process != process:
+        with self._guards.setdefault(process, threading.RLock()):
+            if self._begun != process:  # a finalizer or a signal handler may call this method again
+                self._begun = process
                 self._drop_sockets()
                 for heir in list(self._heirs):
                     heir._after_fork()
@@ -2353,13 +2354,16 @@ class _Keeper:
         self._guard = threading.RLock()
         self._listeners: list[threading.Thread] = []
         self._released = False
-        self._inherited = False
+        self._owner = os.getpid()
         transport.at_shutdown.add(self._shut_down)
         _FORKS.add_heir(self)
         _spawn("lease", lambda: self._keep(ended))
 
+    @property
+    def _inherited(self) -> bool:
+        return self._owner != os.getpid()
+
     def _after_fork(self) -> None:
-        self._inherited = True
         self._guard = threading.RLock()
         self.ended = self.ended.for_child()
 
@@ -2448,7 +2452,6 @@ class _Keeper:
                 self._end()
 
     def release(self, timeout: float = _RELEASE_SECONDS) -> None:
-        _FORKS.notice()
         if self._released or self._inherited:
             return
         self.stop()
@@ -2477,6 +2480,9 @@ _SESSION_TTLS = 60, 3600
 # The seconds for the first attempt of a write. They double whenever they were too few.
 _ATTEMPT_SECONDS = 2.0
 
+# An attempt also gets the time to send its body over a link with this many bytes per second.
+_SLOW_LINK = 32 << 10
+
 # The seconds to revoke a session. After them, it expires by itself.
 _REVOKE_SECONDS = 1.0
 
@@ -2486,7 +2492,7 @@ class _Session:
 
     def __init__(self, transport: _Transport) -> None:
         self._transport = transport
-        self.ttl = math.ceil(min(max(3 * (transport.timeout or 0), _SESSION_TTLS[0]), _SESSION_TTLS[1]))
+        self.ttl = math.ceil(min(max(3 * (transport.timeout or math.inf), _SESSION_TTLS[0]), _SESSION_TTLS[1]))
         self._id = ""
         self._renewed = -math.inf
         self._renewing = threading.RLock()
@@ -2590,9 +2596,11 @@ class _SessionWrite:
         self._transport = transport
         self._request = replace(request, path=request.path + ("&" if "?" in request.path else "?") + "once=true")
         self._deadline = _Deadline(transport.timeout)
-        self._limit = _ATTEMPT_SECONDS
+        self._limit = min(_ATTEMPT_SECONDS, self._deadline.left() / 3) + len(request.body or b"") / _SLOW_LINK
         self._pause = RETRY_PAUSE / 32
         self._in_doubt = False
+        self._refusal: Unavailable | None = None
+        """The last reason that a member gave. The final attempt may have too little time to get one."""
 
     def run(self, session: _Session, number: int) -> _Answer | None:
         """Returns the result, or None if the write has had no effect and needs a new session."""
@@ -2607,6 +2615,8 @@ class _SessionWrite:
                         return None
                 else:
                     self._in_doubt |= isinstance(error, OutcomeUnknown)
+                    if isinstance(error, Unavailable) and code:
+                        self._refusal = error
                     if self._may_pass(error, status, code) and self._back_off():
                         continue
                 reason = str(error).removesuffix(_MAYBE_APPLIED)
@@ -2614,12 +2624,15 @@ class _SessionWrite:
                     raise OutcomeUnknown(reason + _MAYBE_APPLIED, status, code) from error
                 if ended:
                     raise Unavailable("the client session has ended before the write", status, code) from error
+                if isinstance(error, Unavailable) and not code and self._refusal:
+                    raise self._refusal from error
                 raise
 
     def _attempt(self, session: _Session, number: int) -> _Answer:
         session.prepare(self._deadline)
         left = self._deadline.left()
-        limit = _Deadline(min(self._limit, session.ttl / 3, left / 2 if left > RETRY_PAUSE else left))
+        # A next attempt with less time than this one would be of no use to a slow write.
+        limit = _Deadline(min(self._limit if self._limit <= left / 2 else left, session.ttl / 3))
         headers = {**self._request.headers, "X-KV-Once": session.header(number)}
         try:
             answer = self._transport.send(replace(self._request, headers=headers, timeout=limit.left()))
@@ -2629,7 +2642,7 @@ class _SessionWrite:
         return answer if answer.is_stored_result or not self._in_doubt else answer.checked()
 
     def _may_pass(self, error: Exception, status: int | None, code: str | None) -> bool:
-        if code in ("sessions_unavailable", "result_released"):
+        if code == "result_released":
             return False
         if isinstance(error, (Unavailable, OutcomeUnknown)) or status == 500:
             return True
@@ -3303,6 +3316,8 @@ class PrefixCopy(_AsyncExit):
                 self._listening_thread = threading.get_ident()
                 self._on_change(list(self._untold.changes))
         except BaseException:
+            if state is not self._state:  # it ends a child that it has forked
+                raise
             _LOG.exception("on_change of a copy failed")
         if state is self._state:
             self._untold = self._listening_thread = None
@@ -3313,8 +3328,6 @@ class PrefixCopy(_AsyncExit):
             self._apply(self._untold)
         if self._state.stop.for_child().is_set():
             return
-        if self._listening_thread == threading.get_ident():
-            self._on_change = None  # it has forked, and would do so again in each child
         self._state = state = _Following()
         position = self._cluster, self._revision
         updates = _updates(
@@ -3322,6 +3335,9 @@ class PrefixCopy(_AsyncExit):
         )
         self._paused = paused = [lambda: self._follow(state, updates)]
         self._transport.at_shutdown.add(self.close)
+        if self._listening_thread == threading.get_ident():
+            self._on_change = None  # it has forked, and would do so again in each child
+            return  # another thread would keep that child from ending with sys.exit
         with suppress(RuntimeError):  # without this thread, the first use resumes it
             _thread.start_new_thread(_resume_later, (paused,))  # Thread.start would wait
 

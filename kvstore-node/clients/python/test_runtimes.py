@@ -13,9 +13,11 @@ import tempfile
 import unittest
 from contextlib import suppress
 from pathlib import Path
+from unittest import mock
 
+from paxoskv import _Forks
 from test_failover import LIMIT, WithMembers
-from test_following import put
+from test_following import put, started
 from test_operations import ok
 
 PROGRAM = Path(__file__).resolve().parents[2] / "src/test/resources/clients/forking.py"
@@ -38,16 +40,24 @@ class RuntimeTest(WithMembers):
                 self.setUp()
                 self.check(GREEN_PYTHON, runtime)
 
-    def test_a_listener_is_kept_except_in_a_child_that_it_forks(self) -> None:
-        def child_has_listener() -> bool:
+    def test_a_listener_is_resumed_except_in_a_child_that_it_forks(self) -> None:
+        def resumed_in_child() -> int:
             if not (child := os.fork()):
-                os._exit(copy._on_change is None)
-            return os.waitpid(child, 0)[1] == 0
+                os._exit((copy._on_change is not None) + timers.start_new_thread.call_count)
+            return os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
 
+        self.patch("_thread", timers := mock.Mock())
         found = queue.SimpleQueue()
-        copy = self.client.copy("", on_change=lambda changes: changes and found.put(child_has_listener()))
+        copy = self.client.copy("", on_change=lambda changes: changes and found.put(resumed_in_child()))
         self.streams.get(timeout=LIMIT).emit(10, put("k"))
-        self.assertEqual((False, True), (found.get(timeout=LIMIT), child_has_listener()))
+        self.assertEqual((0, 2), (found.get(timeout=LIMIT), resumed_in_child()))
+
+    def test_a_finalizer_may_use_the_client_inside_the_fork_hook(self) -> None:
+        forks = _Forks()
+        forks.add_heir(heir := mock.Mock(_after_fork=mock.Mock(side_effect=forks.notice)))
+        forks._process = forks._begun = 0
+        self.assertIsNone(started(forks.notice).result(LIMIT))
+        heir._after_fork.assert_called_once()
 
     def check(self, python: str, runtime: str) -> None:
         ids = itertools.count(1)

@@ -127,8 +127,27 @@ class SessionTest(WithMembers):
         self.assertEqual((3, ["1/2/1", "1/1/1"], {}), (slow.result(LIMIT), self.attempts, self.sessions))
 
     def test_an_older_cluster_gets_no_write(self) -> None:
-        for refusal in problem(404, "path_not_found"), problem(503, "sessions_unavailable"):
-            self.all_answer(lambda method, path, refusal=refusal: refusal if "sessions" in path else None)
-            error = started(self.client.put, "k", "v").result(LIMIT)
-            self.assertNotIsInstance(error, OutcomeUnknown)
-            self.assertEqual(("sessions_unavailable", {}), (error.code, self.node.data))
+        self.all_answer(lambda method, path: problem(404, "path_not_found") if "sessions" in path else None)
+        error = started(self.client.put, "k", "v").result(LIMIT)
+        self.assertEqual((KVError, "sessions_unavailable", {}), (type(error), error.code, self.node.data))
+
+    def test_the_first_session_waits_for_a_member_that_restarts(self) -> None:
+        refusals = iter([problem(503, "sessions_unavailable")] * 4)
+        self.all_answer(lambda method, path: next(refusals, None))
+        self.assertEqual(2, self.client.put("k", "v"))
+
+    def test_attempts_get_ever_more_time_and_a_large_one_gets_all(self) -> None:
+        limits: list[float] = []
+
+        def time_out(transport, request) -> None:
+            limits.append(request.timeout)
+            raise OutcomeUnknown("timed out")
+
+        client = self.connect(timeout=30, exactly_once=True)
+        client.put("k", "v")
+        self.patch("_ATTEMPT_SECONDS", 2)
+        self.patch("time.monotonic", lambda: sum(limits))
+        self.patch("_Transport.send", time_out)
+        for size in 0, 1 << 20:
+            self.assertRaises(OutcomeUnknown, client.put, "k", bytes(size))
+        self.assertEqual([2, 4, 8, 16, 30], limits)

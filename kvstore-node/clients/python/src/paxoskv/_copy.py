@@ -82,6 +82,8 @@ class PrefixCopy(_AsyncExit):
                 self._listening_thread = threading.get_ident()
                 self._on_change(list(self._untold.changes))
         except BaseException:
+            if state is not self._state:  # it ends a child that it has forked
+                raise
             _LOG.exception("on_change of a copy failed")
         if state is self._state:
             self._untold = self._listening_thread = None
@@ -92,8 +94,6 @@ class PrefixCopy(_AsyncExit):
             self._apply(self._untold)
         if self._state.stop.for_child().is_set():
             return
-        if self._listening_thread == threading.get_ident():
-            self._on_change = None  # it has forked, and would do so again in each child
         self._state = state = _Following()
         position = self._cluster, self._revision
         updates = _updates(
@@ -101,6 +101,9 @@ class PrefixCopy(_AsyncExit):
         )
         self._paused = paused = [lambda: self._follow(state, updates)]
         self._transport.at_shutdown.add(self.close)
+        if self._listening_thread == threading.get_ident():
+            self._on_change = None  # it has forked, and would do so again in each child
+            return  # another thread would keep that child from ending with sys.exit
         with suppress(RuntimeError):  # without this thread, the first use resumes it
             _thread.start_new_thread(_resume_later, (paused,))  # Thread.start would wait
 

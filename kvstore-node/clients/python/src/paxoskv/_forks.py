@@ -21,8 +21,8 @@ class _Heir(Protocol):
 
 class _Forks:
     def __init__(self) -> None:
-        self._process = os.getpid()
-        self._guards: dict[int, threading.Lock] = {}
+        self._process = self._begun = os.getpid()
+        self._guards: dict[int, threading.RLock] = {}
         self._sockets: WeakSet[socket.socket] = WeakSet()
         self._heirs: WeakSet[_Heir] = WeakSet()
 
@@ -38,8 +38,9 @@ class _Forks:
         process = os.getpid()
         if self._process == process:
             return
-        with self._guards.setdefault(process, threading.Lock()):
-            if self._process != process:
+        with self._guards.setdefault(process, threading.RLock()):
+            if self._begun != process:  # a finalizer or a signal handler may call this method again
+                self._begun = process
                 self._drop_sockets()
                 for heir in list(self._heirs):
                     heir._after_fork()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import mmap
+import os
 import threading
 from dataclasses import replace
 from typing import Any, Callable
@@ -88,13 +89,16 @@ class _Keeper:
         self._guard = threading.RLock()
         self._listeners: list[threading.Thread] = []
         self._released = False
-        self._inherited = False
+        self._owner = os.getpid()
         transport.at_shutdown.add(self._shut_down)
         _FORKS.add_heir(self)
         _spawn("lease", lambda: self._keep(ended))
 
+    @property
+    def _inherited(self) -> bool:
+        return self._owner != os.getpid()
+
     def _after_fork(self) -> None:
-        self._inherited = True
         self._guard = threading.RLock()
         self.ended = self.ended.for_child()
 
@@ -183,7 +187,6 @@ class _Keeper:
                 self._end()
 
     def release(self, timeout: float = _RELEASE_SECONDS) -> None:
-        _FORKS.notice()
         if self._released or self._inherited:
             return
         self.stop()

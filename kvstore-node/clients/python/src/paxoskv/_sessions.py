@@ -26,6 +26,9 @@ _SESSION_TTLS = 60, 3600
 # The seconds for the first attempt of a write. They double whenever they were too few.
 _ATTEMPT_SECONDS = 2.0
 
+# An attempt also gets the time to send its body over a link with this many bytes per second.
+_SLOW_LINK = 32 << 10
+
 # The seconds to revoke a session. After them, it expires by itself.
 _REVOKE_SECONDS = 1.0
 
@@ -35,7 +38,7 @@ class _Session:
 
     def __init__(self, transport: _Transport) -> None:
         self._transport = transport
-        self.ttl = math.ceil(min(max(3 * (transport.timeout or 0), _SESSION_TTLS[0]), _SESSION_TTLS[1]))
+        self.ttl = math.ceil(min(max(3 * (transport.timeout or math.inf), _SESSION_TTLS[0]), _SESSION_TTLS[1]))
         self._id = ""
         self._renewed = -math.inf
         self._renewing = threading.RLock()
@@ -139,9 +142,11 @@ class _SessionWrite:
         self._transport = transport
         self._request = replace(request, path=request.path + ("&" if "?" in request.path else "?") + "once=true")
         self._deadline = _Deadline(transport.timeout)
-        self._limit = _ATTEMPT_SECONDS
+        self._limit = min(_ATTEMPT_SECONDS, self._deadline.left() / 3) + len(request.body or b"") / _SLOW_LINK
         self._pause = RETRY_PAUSE / 32
         self._in_doubt = False
+        self._refusal: Unavailable | None = None
+        """The last reason that a member gave. The final attempt may have too little time to get one."""
 
     def run(self, session: _Session, number: int) -> _Answer | None:
         """Returns the result, or None if the write has had no effect and needs a new session."""
@@ -156,6 +161,8 @@ class _SessionWrite:
                         return None
                 else:
                     self._in_doubt |= isinstance(error, OutcomeUnknown)
+                    if isinstance(error, Unavailable) and code:
+                        self._refusal = error
                     if self._may_pass(error, status, code) and self._back_off():
                         continue
                 reason = str(error).removesuffix(_MAYBE_APPLIED)
@@ -163,12 +170,15 @@ class _SessionWrite:
                     raise OutcomeUnknown(reason + _MAYBE_APPLIED, status, code) from error
                 if ended:
                     raise Unavailable("the client session has ended before the write", status, code) from error
+                if isinstance(error, Unavailable) and not code and self._refusal:
+                    raise self._refusal from error
                 raise
 
     def _attempt(self, session: _Session, number: int) -> _Answer:
         session.prepare(self._deadline)
         left = self._deadline.left()
-        limit = _Deadline(min(self._limit, session.ttl / 3, left / 2 if left > RETRY_PAUSE else left))
+        # A next attempt with less time than this one would be of no use to a slow write.
+        limit = _Deadline(min(self._limit if self._limit <= left / 2 else left, session.ttl / 3))
         headers = {**self._request.headers, "X-KV-Once": session.header(number)}
         try:
             answer = self._transport.send(replace(self._request, headers=headers, timeout=limit.left()))
@@ -178,7 +188,7 @@ class _SessionWrite:
         return answer if answer.is_stored_result or not self._in_doubt else answer.checked()
 
     def _may_pass(self, error: Exception, status: int | None, code: str | None) -> bool:
-        if code in ("sessions_unavailable", "result_released"):
+        if code == "result_released":
             return False
         if isinstance(error, (Unavailable, OutcomeUnknown)) or status == 500:
             return True
