@@ -90,7 +90,11 @@ final class Trial implements AutoCloseable {
         setToken(cluster.token());
         write();
         for (Program program : Program.all(directory)) {
-            applications.add(new Application(program, directory, endpoints, wrapper));
+            Application application = new Application(program, directory, endpoints, wrapper);
+            applications.add(application);
+            // Processes that start together on few cores can use up the timeout of their first calls.
+            application.start("first", "running get " + watchedKey());
+            application.await("first", "ended");
         }
         expect("start", this::prepare);
         assertThat(settle(TestCluster.PATIENCE))
