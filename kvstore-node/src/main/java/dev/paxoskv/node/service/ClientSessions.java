@@ -10,6 +10,7 @@ import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.OpenClientSession;
 import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.Reply.Failure;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import dev.paxoskv.node.statemachine.command.Reply.StoredReply;
 import dev.paxoskv.node.statemachine.command.RequestDigest;
@@ -70,12 +71,19 @@ public final class ClientSessions {
                         request.thread());
     }
 
-    /** Below the feature level, a member answers that the session has ended. So one that may lag catches up first. */
+    /** A member that lags may know neither the feature level, nor the result with which a retry needs no space. */
     private CompletableFuture<Reply> propose(RequestContext request, SessionWrite command) {
         ReadView known = access.node().applied();
-        if (known != null && known.leases().sessions().isOpen(command.id().session())) {
-            return access.propose(request, command);
+        if (known == null || !known.leases().sessions().isOpen(command.id().session())) {
+            return catchUpAndPropose(request, command);
         }
+        CompletableFuture<Reply> first = access.propose(request, command);
+        return first.thenCompose(reply -> reply instanceof Failure failure && failure.code() == ErrorCode.NO_SPACE
+                ? catchUpAndPropose(request, command)
+                : first);
+    }
+
+    private CompletableFuture<Reply> catchUpAndPropose(RequestContext request, SessionWrite command) {
         CompletableFuture<ReadView> current = access.state(request, Consistency.LINEARIZABLE);
         request.hold(Cost.bytes(command), current);
         return current.thenComposeAsync(_ -> access.propose(request, command), request.thread());

@@ -3,9 +3,8 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.statemachine.command.Reply.StoredReply;
 import dev.paxoskv.node.statemachine.command.RequestId;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A request that names its write in a client session, and whether it got the final result of that write. Thread-safe. */
@@ -16,8 +15,6 @@ public final class SessionAttempt {
     /** The header or trailer with the {@link #result()}. */
     public static final String RESULT = "X-KV-Result";
 
-    private static final Pattern FORM = Pattern.compile("([0-9a-fA-F]{1,16})/([0-9]{1,18})/([0-9]{1,18})");
-
     private final RequestId id;
     private volatile @Nullable String result;
 
@@ -27,17 +24,17 @@ public final class SessionAttempt {
 
     /** Parses all values of {@link #ID} in a request. Returns null unless there is one, and it is valid. */
     public static @Nullable SessionAttempt parse(Iterable<String> values) {
-        Matcher parts = FORM.matcher(String.join(",", values));
-        if (parts.matches()) {
-            RequestId id = new RequestId(
-                    Long.parseUnsignedLong(parts.group(1), 16),
-                    Long.parseLong(parts.group(2)),
-                    Long.parseLong(parts.group(3)));
-            if (id.isValid()) {
-                return new SessionAttempt(id);
-            }
+        String[] parts = String.join(",", values).split("/", -1);
+        if (parts.length != 3) {
+            return null;
         }
-        return null;
+        try {
+            RequestId id = new RequestId(
+                    HexFormat.fromHexDigitsToLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
+            return id.isValid() ? new SessionAttempt(id) : null;
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
     }
 
     /** {@code first} if this attempt has executed the write, {@code repeated} if an earlier one has, and null without a result. */

@@ -220,7 +220,7 @@ class ClientSessionRulesTest {
     void largeResultsEvictOnlyLargeSessions() {
         machine.apply(Put.of(LARGE.key(), new byte[1 << 20]));
         Reply small = first(write(1, 0, 0, PUT));
-        for (long id = 101; id <= 124; id++) {
+        for (long id = 101; id <= 108; id++) {
             assertThat(leases().sessions().evicted()).isZero();
             machine.apply(open(id));
             first(write(id, 0, 0, LARGE));
@@ -235,7 +235,7 @@ class ClientSessionRulesTest {
     @Test
     void anEvictedSessionLeavesALeaseWithKeys() {
         machine.apply(Put.of(LARGE.key(), new byte[1 << 20]));
-        for (long id = 101; id < 124; id++) {
+        for (long id = 101; id < 108; id++) {
             machine.apply(open(id));
             first(write(id, 0, 0, LARGE));
         }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * safe, because a write without its session is never executed.
  */
 public final class ClientSessionTable {
-    public static final int MAX_SESSIONS = 20_000;
+    public static final int MAX_SESSIONS = 10_000;
 
-    /** The limit for the results of all sessions. */
-    public static final long MAX_BYTES = 24 << 20;
+    /** The limit for the results of all sessions. A node with the smallest heap must load them, which copies them several times. */
+    public static final long MAX_BYTES = 8 << 20;
 
     /** The limit for the keys and values of one result, and the size of all results at which a session is full. */
     public static final long SESSION_BYTES = 2 << 20;
@@ -43,9 +43,9 @@ public final class ClientSessionTable {
         return sessions.size();
     }
 
-    /** The approximate memory use. */
+    /** The approximate memory use, with the copy of the results in a checkpoint. */
     public synchronized long bytes() {
-        return resultBytes + sessions.size() * EMPTY_SESSION_BYTES;
+        return 2 * resultBytes + sessions.size() * EMPTY_SESSION_BYTES;
     }
 
     /** The number of retries that got a stored result since this state was loaded. */
