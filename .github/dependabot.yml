@@ -45,7 +45,7 @@ updates:
       npm: {patterns: ["*"]}
 
   - package-ecosystem: pip
-    directories: [/.ci, /kvstore-node/clients/python]
+    directories: [/.ci, /kvstore-node/clients/python, /kvstore-node/src/test/resources/clients]
     schedule: {interval: monthly}
     groups:
       python: {patterns: ["*"]}
