@@ -2,6 +2,7 @@ package dev.paxoskv.node.clients;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.client.ClientBuilder;
 import dev.paxoskv.client.FencedLock;
 import dev.paxoskv.client.Keys;
 import dev.paxoskv.client.Lease;
@@ -40,10 +41,12 @@ record JavaApplication(String endpoints, Duration timeout, Duration ttl) {
     }
 
     private PaxosKvClient connect() {
-        return PaxosKvClient.builder(endpoints.split(",", -1))
-                .callTimeout(timeout)
-                .token(JavaApplication::token)
-                .build();
+        ClientBuilder builder = PaxosKvClient.builder(endpoints.split(",", -1)).token(JavaApplication::token);
+        try {
+            return builder.callTimeout(timeout).build();
+        } catch (NoSuchMethodError _) { // the client of 0.2.0, as a control
+            return builder.timeout(timeout).retryFor(timeout).build();
+        }
     }
 
     private static String token() {
@@ -93,7 +96,7 @@ record JavaApplication(String endpoints, Duration timeout, Duration ttl) {
             }
             case "lock" -> {
                 FencedLock lock = lock(kv, key, LONG_WAIT);
-                lock.onLoss(() -> say(task, "lost"));
+                lock.lease().onLoss(() -> say(task, "lost"));
                 say(task, "held " + lock.token());
             }
             case "work" -> work(kv, task, key);

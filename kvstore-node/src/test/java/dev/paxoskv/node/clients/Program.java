@@ -21,20 +21,16 @@ import java.util.stream.Stream;
 record Program(String name, Language language, boolean control, List<String> command) {
     static final String PYTHON_0_2 = "PYTHON_0.2";
     static final String PYTHON_0_3 = "PYTHON_0.3";
+    static final String JAVA_0_2 = "JAVA_0.2";
+    static final String JAVA_0_3 = "JAVA_0.3";
 
+    private static final Path TEST_CLASSES = Path.of("target/test-classes").toAbsolutePath();
     private static final Path SCRIPTS = Path.of("src/test/resources/clients").toAbsolutePath();
     private static final Path PYTHON_SOURCES = Path.of("clients/python/src").toAbsolutePath();
 
     static Program of(Language language) {
         List<String> command = switch (language) {
-            case JAVA ->
-                List.of(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        JavaApplication.class.getName());
+            case JAVA -> java(System.getProperty("java.class.path"));
             case PYTHON -> python("python3", PYTHON_SOURCES, "threads");
             case SHELL ->
                 List.of("bash", SCRIPTS.resolve("application.sh").toString(), PackagedProgram.LAUNCHER.toString());
@@ -54,6 +50,7 @@ record Program(String name, Language language, boolean control, List<String> com
             Stream.of("gevent", "eventlet", "gunicorn").forEach(runtime -> programs.add(under(interpreter, runtime)));
         }
         programs.addAll(released(directory));
+        programs.addAll(releasedJava());
         return programs;
     }
 
@@ -75,6 +72,36 @@ record Program(String name, Language language, boolean control, List<String> com
             }
         }
         return controls;
+    }
+
+    /** The same application runs with the client and the libraries of a release. */
+    private static List<Program> releasedJava() throws IOException {
+        List<Program> controls = new ArrayList<>();
+        try {
+            for (var release : Map.of(JAVA_0_2, PreviousBuild.FOURTH, JAVA_0_3, PreviousBuild.LATEST)
+                    .entrySet()) {
+                release.getValue()
+                        .launcher()
+                        .map(launcher -> launcher.resolveSibling("../../kvstore-node/target/quarkus-app/lib/main/*"))
+                        .ifPresentOrElse(
+                                jars -> controls.add(new Program(
+                                        release.getKey(), Language.JAVA, true, java(TEST_CLASSES + ":" + jars))),
+                                () -> System.out.println("skipped: " + release.getKey() + " needs the git history"));
+            }
+        } catch (InterruptedException interrupted) {
+            throw new IOException("the build of a release was interrupted", interrupted);
+        }
+        return controls;
+    }
+
+    private static List<String> java(String classPath) {
+        return List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classPath,
+                JavaApplication.class.getName());
     }
 
     private static List<String> python(String interpreter, Path client, String runtime) {

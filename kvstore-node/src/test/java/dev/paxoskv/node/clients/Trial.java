@@ -275,7 +275,7 @@ final class Trial implements AutoCloseable {
         witness.admin().compact(witness.put(prefix + "/other", ""));
     }
 
-    /** Expects that the busy readers get all changes. Two controls show that this tells a good client from a bad one. */
+    /** Expects that the busy readers get all changes. Controls show that this tells a good client from a bad one. */
     void expectReadersToCatchUp() throws IOException {
         Files.createFile(directory.resolve("resume"));
         expect("slow", application -> {
@@ -290,7 +290,8 @@ final class Trial implements AutoCloseable {
         for (Application application : applications) {
             if (application.program().name().equals(Program.PYTHON_0_2)) {
                 assertThat(application.events("slow", "change")).isEqualTo(revisions);
-            } else if (application.program().name().equals(Program.PYTHON_0_3)) {
+            } else if (List.of(Program.PYTHON_0_3, Program.JAVA_0_3)
+                    .contains(application.program().name())) {
                 assertThat(application.events("slow", "ended")).containsExactly("compacted");
             }
         }
