@@ -52,11 +52,11 @@ public record JobProgress(End end, String text) {
     }
 
     /** Kubernetes waits longer before each new pod, so the job itself fails only after minutes. */
-    private Optional<JobProgress> betweenAttempts(Job job, List<Pod> pods) {
+    Optional<JobProgress> betweenAttempts(Job job, List<Pod> pods) {
         boolean waits = end == End.NOT_YET
                 && !Objects.equals(job.getSpec().getBackoffLimit(), 0)
                 && pods.stream().allMatch(pod -> hasPhase(pod, "Failed"));
-        return message(pods, false)
+        return message(latestFirst(pods), false)
                 .filter(_ -> waits)
                 .map(cause -> new JobProgress(end, "an attempt has failed: " + cut(cause)));
     }
@@ -85,11 +85,7 @@ public record JobProgress(End end, String text) {
 
     /** Reads the progress of a job from the job and its pods. */
     public static JobProgress of(Job job, List<Pod> pods) {
-        List<Pod> latestFirst = pods.stream()
-                .sorted(Comparator.comparing((Pod pod) ->
-                                Objects.requireNonNullElse(pod.getMetadata().getCreationTimestamp(), ""))
-                        .reversed())
-                .toList();
+        List<Pod> latestFirst = latestFirst(pods);
         if (has(job, "Complete")) {
             return new JobProgress(End.DONE, message(latestFirst, true).orElse(""));
         }
@@ -104,6 +100,14 @@ public record JobProgress(End end, String text) {
         String obstacle =
                 latestFirst.stream().flatMap(JobProgress::obstacles).findFirst().orElse("");
         return new JobProgress(End.NOT_YET, cut(obstacle));
+    }
+
+    private static List<Pod> latestFirst(List<Pod> pods) {
+        return pods.stream()
+                .sorted(Comparator.comparing((Pod pod) ->
+                                Objects.requireNonNullElse(pod.getMetadata().getCreationTimestamp(), ""))
+                        .reversed())
+                .toList();
     }
 
     private static boolean has(Job job, String type) {
