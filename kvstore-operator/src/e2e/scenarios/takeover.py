@@ -127,6 +127,12 @@ def survive_the_chart(kube: Kube, etcd: str) -> None:
     kube.until("the etcd that was installed again is retired", lambda: is_retired() and is_repaired())
 
 
+def admits(kube: Kube, pod: str) -> bool:
+    """Whether a StatefulSet could create this pod."""
+    label = f"--labels=statefulset.kubernetes.io/pod-name={pod}"
+    return bool(kube("run", pod, f"--image={IMAGE}", label, "--dry-run=server", check=False))
+
+
 def with_faults(site: Site) -> Json:
     """Three members with a password. One cut-over is withdrawn, and the operator dies during the next."""
     kube = site.new_namespace()
@@ -156,6 +162,7 @@ def with_faults(site: Site) -> Json:
             operator("delete", "pods", "-l", "app.kubernetes.io/name=paxoskv-operator", "--force")
         reach(store, "CutoverComplete")
         survive_the_chart(kube, etcd)
+        expect(admits(kube, "etcd-other-7") and not admits(kube, "etcd-7"), "the policy refuses only etcd's pods")
     held = kube("exec", "owner", "--", *etcdctl, "get", "--prefix", "go/", "--keys-only").split()
     expect(len(held) == 1 and held[0] in kube("logs", "owner"), "etcdctl has kept its lock")
     site.clean_up()

@@ -62,6 +62,7 @@ final class Sample {
     StalledCondition stalled = new StalledCondition();
     long generation = 1;
     int learner = -1;
+    int withoutVolume = -1;
     long applied = 1;
     private PaxosKVClusterStatus status = PaxosKVClusterStatus.NONE;
     boolean quorum = true;
@@ -174,7 +175,7 @@ final class Sample {
                 ordinal,
                 "c",
                 "1",
-                new ClaimSize(1, 1, false, false, null),
+                new ClaimSize(1, 1, ordinal == withoutVolume, false, null),
                 storageClass,
                 false,
                 false,

@@ -74,6 +74,9 @@ class StalledConditionTest {
         assertThat(afterMinutes(60, recovering)).isEmpty();
         sample.notReady(1, "new", State.STUCK, null);
         assertThat(afterMinutes(11, recovering)).endsWith("kubectl -n shop describe pod/demo-1 pvc/data-demo-1");
+        assertThat(stalled(recovering)).doesNotContain("storage class");
+        sample.withoutVolume = 1;
+        assertThat(stalled(recovering)).contains("no volume of the storage class fast");
     }
 
     @Test
