@@ -126,8 +126,8 @@ final class ExportEntries {
             losses.add(
                     skipsLeased
                             ? "skipped " + withLease + " keys with a lease"
-                            : "leases are not imported, so these keys do not expire (keys with a lease: " + withLease
-                                    + "); a lock among them stays held until you delete its key. --skip-leased leaves them out");
+                            : "leases are not imported, so no imported key expires (keys with a lease: " + withLease
+                                    + "); an imported lock stays held until you delete its key. --skip-leased leaves them out");
         }
         if (withFlags > 0) {
             losses.add("Consul's flags are not imported (keys with flags: " + withFlags + ")");

@@ -71,7 +71,7 @@ class ExportReaderTest {
     void warnsAboutWhatIsNotImported() {
         assertThat(read(OWN, "").errors()).isEmpty();
         assertThat(read(CONSUL, "").errors()).contains("keys with flags: 1");
-        assertThat(read(ETCD, "").errors()).contains("keys with a lease: 1");
+        assertThat(read(ETCD, "").errors()).contains("keys with a lease: 1", "an imported lock");
         assertThat(read(OWN.substring(OWN.indexOf('\n') + 1), "").errors()).contains("had 3 keys, but 2 are here");
     }
 
