@@ -275,8 +275,16 @@ final class Stalls {
                 .filter(claim ->
                         claim.ordinal() == pod.ordinal() && claim.size().blank())
                 .findFirst()
-                .map(claim -> "; its PVC has no volume of the storage class "
+                .map(claim -> "; the PVC " + Names.claim(name, pod.ordinal()) + " has no volume of the storage class "
                         + claim.storageClass().actual())
+                .orElse("");
+    }
+
+    private String firstMissingVolume() {
+        return seen.pods().stream()
+                .map(this::missingVolume)
+                .filter(text -> !text.isEmpty())
+                .findFirst()
                 .orElse("");
     }
 
@@ -287,7 +295,7 @@ final class Stalls {
             case "ClaimDeleted", "ForeignClaim" -> kubectl.advise(text, "get pvc --show-labels");
             case "ObjectRejected", "ActionRejected" -> kubectl.advise(text, "describe pkv " + name);
             case "MembersUnreachable" -> kubectl.advise(text, "describe networkpolicies");
-            default -> kubectl.advise(text, describe("pods"));
+            default -> kubectl.advise(text + firstMissingVolume(), describe("pods"));
         };
     }
 

@@ -80,6 +80,14 @@ class StalledConditionTest {
     }
 
     @Test
+    void memberThatStaysDownNamesTheClassOfItsMissingVolume() {
+        sample.notReady(2, "old", State.LATE, "Unschedulable");
+        assertThat(afterMinutes(11, WAIT)).contains("members are not ready").doesNotContain("storage class");
+        sample.withoutVolume = 2;
+        assertThat(stalled(WAIT)).contains("data-demo-2 has no volume of the storage class fast");
+    }
+
+    @Test
     void passwordHasTimeToArrive() {
         sample.users = new UserKeeper.Result.Failed("a Secret is missing");
         assertThat(afterMinutes(9, new Action.Idle())).isEmpty();
