@@ -21,11 +21,8 @@ public record FollowStatus(
                         + " follower reports.")
         @Nullable Long lagMillis,
 
-        @JsonPropertyDescription("The revision at which the stores were last found equal.") @Nullable
-        String comparedRevision,
+        @JsonPropertyDescription("The revision at which the stores were last found equal.") @Nullable String comparedRevision,
 
-        @JsonPropertyDescription("What prevents a cut-over.") @Nullable
-        List<String> obstacles,
+        @JsonPropertyDescription("What prevents a cut-over.") @Nullable List<String> obstacles,
 
-        @JsonPropertyDescription("What you should know before you request a cut-over.") @Nullable
-        List<String> warnings) {}
+        @JsonPropertyDescription("What you should know before you request a cut-over.") @Nullable List<String> warnings) {}
