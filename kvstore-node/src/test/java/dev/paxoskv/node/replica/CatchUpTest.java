@@ -86,10 +86,12 @@ class CatchUpTest {
             writeUntilTruncated(cluster, first);
             CompletableFuture<Replica> late = new CompletableFuture<>();
             List<String> atSecondFrame = new CopyOnWriteArrayList<>();
+            List<String> atBreak = new CopyOnWriteArrayList<>();
             cluster.frames = frame -> {
-                if (frame == 1) {
+                if (frame == 1 || frame == 2) {
                     await(() -> late.join().status().detail().contains("bytes"));
-                    atSecondFrame.add(late.join().status().detail());
+                    (frame == 1 ? atSecondFrame : atBreak)
+                            .add(late.join().status().detail());
                 }
                 return frame < 2 || atSecondFrame.size() > 2;
             };
@@ -98,6 +100,7 @@ class CatchUpTest {
             // the operator knows the start of this text
             assertThat(atSecondFrame.get(1))
                     .startsWith("this member is lagging and copies the state of another member: ")
+                    .isEqualTo(atBreak.getFirst())
                     .isNotEqualTo(atSecondFrame.get(0));
         }
     }
