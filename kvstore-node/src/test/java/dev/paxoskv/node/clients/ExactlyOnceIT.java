@@ -14,7 +14,6 @@ import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.Member;
-import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.PackagedProgram;
 import dev.paxoskv.node.cluster.PreviousBuild;
 import dev.paxoskv.node.cluster.TestCluster;
@@ -173,9 +172,7 @@ class ExactlyOnceIT {
         Optional<Path> release = PreviousBuild.LATEST.launcher();
         assumeTrue(release.isPresent(), "skipped: needs the git history");
         try (TestCluster cluster = new TestCluster(3, directory)) {
-            cluster.members()
-                    .forEach(
-                            member -> member.process().launchedBy(release.get()).with(NativeExecutable.VARIABLE, ""));
+            cluster.members().forEach(member -> member.process().launchedBy(release.get()));
             assertRefusesAndServes(cluster.start().member(0));
 
             upgrade(cluster, cluster.members().subList(0, 2));
@@ -191,11 +188,8 @@ class ExactlyOnceIT {
     }
 
     private static void upgrade(TestCluster cluster, List<Member> members) {
-        String executable = System.getenv().getOrDefault(NativeExecutable.VARIABLE, "");
-        members.forEach(member -> member.process()
-                .launchedBy(PackagedProgram.LAUNCHER)
-                .with(NativeExecutable.VARIABLE, executable)
-                .kill());
+        members.forEach(
+                member -> member.process().launchedBy(PackagedProgram.LAUNCHER).kill());
         cluster.start();
     }
 

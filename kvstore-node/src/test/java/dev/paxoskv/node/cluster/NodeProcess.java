@@ -75,6 +75,9 @@ public final class NodeProcess implements AutoCloseable {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("PAXOSKV_JAVA_OPTS", JAVA_OPTIONS);
         builder.environment().putAll(environment);
+        if (PreviousBuild.isLauncher(Path.of(command.getFirst()))) {
+            builder.environment().remove(NativeExecutable.VARIABLE); // or it would start today's executable
+        }
         builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         try {
             Process started = builder.start();

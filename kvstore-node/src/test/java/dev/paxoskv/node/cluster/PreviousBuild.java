@@ -45,6 +45,11 @@ public record PreviousBuild(String commit) {
         return Optional.of(build.resolve("deploy").resolve("local").resolve("paxoskv"));
     }
 
+    /** Whether this file starts a release. */
+    static boolean isLauncher(Path file) {
+        return file.startsWith(BUILDS);
+    }
+
     private void create(Path build) throws IOException, InterruptedException {
         Path archive = build.resolve("source.tar");
         run(PackagedProgram.ROOT, "git", "archive", "--format=tar", "--output=" + archive, commit);
