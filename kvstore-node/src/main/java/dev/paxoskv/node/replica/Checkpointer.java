@@ -107,10 +107,11 @@ final class Checkpointer {
             return; // waiting for it would stop all writes
         }
         long journaled = storage.journaledBytes();
-        if (storage.wantsCheckpoint()
-                || policy.due(journaled, nanoTime.getAsLong())
-                || reclaim.isCheckpointDue(journaled)) {
+        long now = nanoTime.getAsLong();
+        if (storage.wantsCheckpoint() || policy.due(journaled, now) || reclaim.isCheckpointDue(journaled)) {
             run(machine);
+        } else if (policy.isIdle(now)) {
+            storage.releaseBuffers();
         }
     }
 

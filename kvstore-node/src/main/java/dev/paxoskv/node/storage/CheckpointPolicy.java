@@ -64,9 +64,13 @@ public final class CheckpointPolicy {
             busyNanos = nowNanos;
         }
         long bytes = journaledBytes - bytesAtLast;
-        boolean isIdle = nowNanos - busyNanos >= IDLE_NANOS;
         boolean isLong = nowNanos - nanosAtLast >= maxNanos;
-        return (bytes > 0 || compacted) && (isLong || bytes >= (isIdle ? maxBytes / AFTER_LOAD : maxBytes));
+        return (bytes > 0 || compacted) && (isLong || bytes >= (isIdle(nowNanos) ? maxBytes / AFTER_LOAD : maxBytes));
+    }
+
+    /** Whether the load has ended, as far as the calls of {@link #due} have seen it. */
+    public boolean isIdle(long nowNanos) {
+        return nowNanos - busyNanos >= IDLE_NANOS;
     }
 
     /** Records a checkpoint. The arguments are as for {@link #due}, read before the checkpoint started. */

@@ -104,6 +104,9 @@ public interface NodeStorage extends AutoCloseable {
         return false;
     }
 
+    /** Frees the memory that is kept for the next checkpoint, because the member is idle. Cheap if there is none. */
+    default void releaseBuffers() {}
+
     /** The state of the state machine. Belongs to the applier. A new store after each {@link #install}. */
     StateStore state();
 

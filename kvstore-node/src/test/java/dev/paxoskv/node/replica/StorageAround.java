@@ -85,6 +85,11 @@ public class StorageAround implements NodeStorage {
     }
 
     @Override
+    public void releaseBuffers() {
+        delegate.releaseBuffers();
+    }
+
+    @Override
     public StateStore state() {
         return delegate.state();
     }

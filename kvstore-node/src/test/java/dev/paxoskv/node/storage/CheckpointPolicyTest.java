@@ -46,4 +46,12 @@ class CheckpointPolicyTest {
         assertThat(policy.due(16_000, 3 * SECOND - 1)).isFalse();
         assertThat(policy.due(16_000, 3 * SECOND)).isTrue();
     }
+
+    @Test
+    void isIdleASecondAfterALoad() {
+        policy.applied(1_001);
+        assertThat(policy.due(1_001, 2 * SECOND)).isFalse();
+        assertThat(policy.isIdle(3 * SECOND - 1)).isFalse();
+        assertThat(policy.isIdle(3 * SECOND)).isTrue();
+    }
 }

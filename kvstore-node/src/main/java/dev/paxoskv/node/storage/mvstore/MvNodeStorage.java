@@ -224,6 +224,11 @@ final class MvNodeStorage implements NodeStorage {
         return checkpoints.isRunning();
     }
 
+    @Override
+    public void releaseBuffers() {
+        maps.file().discardWriteBuffer();
+    }
+
     private long unsavedLimit() {
         return Math.min(maxUnsavedBytes, MemoryPlan.ofProcess().unsavedBytes());
     }

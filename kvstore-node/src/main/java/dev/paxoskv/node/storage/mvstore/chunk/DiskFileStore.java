@@ -24,6 +24,7 @@ public class DiskFileStore extends RandomAccessStore {
     private final String path;
     private final Disk disk;
     private final Disk.File file;
+    private final ChunkBuffers buffers = new ChunkBuffers();
     private @Nullable Runnable onCaptured;
     private Collection<SFChunk> rewriteCandidates = List.of();
 
@@ -83,12 +84,18 @@ public class DiskFileStore extends RandomAccessStore {
             action.run();
         }
         // allocate its maximum size, because growing it would temporarily need more than twice as much
-        return new WriteBuffer(SMALLEST_BUFFER_BYTES + Math.max(0, getMvStore().getUnsavedMemory()));
+        return buffers.take(SMALLEST_BUFFER_BYTES + Math.max(0, getMvStore().getUnsavedMemory()));
     }
 
-    /** Keeps no buffer, because one of this size is not needed again for seconds. */
     @Override
-    public final void releaseWriteBuffer(WriteBuffer buffer) {}
+    public final void releaseWriteBuffer(WriteBuffer buffer) {
+        buffers.keep(buffer);
+    }
+
+    /** Frees the buffer that is kept for the next commit. Thread-safe. */
+    public final void discardWriteBuffer() {
+        buffers.discard();
+    }
 
     public final Collection<SFChunk> chunks() {
         return getChunks().values();
