@@ -43,7 +43,8 @@ final class ApplyLoop implements Worker.Task {
     private static final Logger LOG = Logger.getLogger(ApplyLoop.class);
 
     private static final int GROUP_BYTES = 1 << 20;
-    private static final int COMPACTION_SLICE = 2_000;
+    private static final int LEAST_COMPACTION_SLICE = 128;
+    private static final int MOST_COMPACTION_SLICE = 2_000;
 
     /** Archives and members of older versions compare digests at multiples of this slot. */
     static final int DIGEST_EVERY = 1024;
@@ -268,6 +269,7 @@ final class ApplyLoop implements Worker.Task {
         ChosenQueue.Taken taken = queue.take(met, compacting || load.isRunning() ? 0 : wait);
         emptyRounds = taken.chosenUpTo() > met || compacting || checkpoints.isScanning() ? 0 : emptyRounds + 1;
         long begun = System.nanoTime();
+        long revisionBefore = machine.revision();
         long firstQueued = taken.entries().isEmpty()
                 ? taken.chosenUpTo() + 1
                 : taken.entries().getFirst().slot();
@@ -278,7 +280,7 @@ final class ApplyLoop implements Worker.Task {
         }
         load.applied(System.nanoTime() - begun);
         changing = true;
-        compacting = machine.compactStep(COMPACTION_SLICE);
+        compacting = machine.compactStep(compactionSlice(machine.revision() - revisionBefore));
         changing = false;
         if (compacting) {
             checkpoints.compacted();
@@ -286,6 +288,14 @@ final class ApplyLoop implements Worker.Task {
         checkpoints.runIfDue(machine);
         checkpoints.tidy(met);
         snapshots.closeUnused();
+    }
+
+    /**
+     * Returns how many versions compaction visits after a round with this many new revisions. The next write waits for that step,
+     * so it is short under a light load. It grows by a full transaction for each revision, so that compaction keeps up.
+     */
+    static int compactionSlice(long revisions) {
+        return (int) Math.min(MOST_COMPACTION_SLICE, LEAST_COMPACTION_SLICE * (1 + revisions));
     }
 
     private void makeCapture(CompletableFuture<Capture> made) {
