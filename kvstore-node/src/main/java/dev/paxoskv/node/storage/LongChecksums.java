@@ -4,6 +4,7 @@ import dev.paxoskv.node.memory.Build;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -23,7 +24,19 @@ public final class LongChecksums {
     private static final int STEP = 512;
 
     /** Below this, the fixed costs take most of the gain. */
-    private static final int LEAST_FOLDED_BYTES = 32 << 10;
+    private static final int LEAST_FOLDED_BYTES = 4 << 10;
+
+    private static final int[] LOWER_TERMS = {144, 54, 39, 14, 0};
+    private static final ThreadLocal<Scratch> SCRATCH = ThreadLocal.withInitial(Scratch::new);
+
+    /** New arrays would be as large as a usual block. */
+    private static final class Scratch {
+        /** The last words of the quotient, and then the next ones of the content. */
+        final long[] window = new long[DEGREE + STEP];
+
+        final ByteBuffer remainder = ByteBuffer.allocate(DEGREE * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        final LongBuffer remainderWords = remainder.asLongBuffer();
+    }
 
     private LongChecksums() {}
 
@@ -49,8 +62,12 @@ public final class LongChecksums {
     static void fold(CRC32C crc, byte[] bytes, int from, int length) {
         ByteBuffer content = ByteBuffer.wrap(bytes, from, length).order(ByteOrder.LITTLE_ENDIAN);
         LongBuffer words = content.asLongBuffer();
-        // the last words of the quotient, and then the next ones of the content
-        long[] window = new long[DEGREE + STEP];
+        Scratch scratch = SCRATCH.get();
+        long[] window = scratch.window;
+        if (window.length != DEGREE + STEP) { // tells the compiler its length
+            throw new IllegalStateException("the window has the wrong size");
+        }
+        Arrays.fill(window, 0, DEGREE, 0);
         window[0] = crc.getValue() ^ INVERSION; // the state of the CRC goes into the first word
         while (words.remaining() > DEGREE) {
             int count = Math.min(STEP, words.remaining() - DEGREE);
@@ -64,20 +81,14 @@ public final class LongChecksums {
         }
         crc.reset();
         window[0] ^= INVERSION; // cancels the state after the reset
-        crc.update(remainder(window, words));
-        crc.update(bytes, from + length - length % Long.BYTES, length % Long.BYTES);
-    }
-
-    private static ByteBuffer remainder(long[] quotient, LongBuffer lastWords) {
-        long[] words = new long[DEGREE];
-        lastWords.get(words);
-        for (int term : new int[] {144, 54, 39, 14, 0}) {
+        words.get(window, DEGREE, DEGREE);
+        for (int term : LOWER_TERMS) {
             for (int i = term; i < DEGREE; i++) {
-                words[i - term] ^= quotient[i];
+                window[DEGREE + i - term] ^= window[i];
             }
         }
-        ByteBuffer bytes = ByteBuffer.allocate(DEGREE * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        bytes.asLongBuffer().put(words);
-        return bytes;
+        scratch.remainderWords.put(0, window, DEGREE, DEGREE);
+        crc.update(scratch.remainder.clear());
+        crc.update(bytes, from + length - length % Long.BYTES, length % Long.BYTES);
     }
 }
