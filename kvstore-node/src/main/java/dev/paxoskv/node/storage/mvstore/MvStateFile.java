@@ -2,7 +2,9 @@ package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.LazyBytes;
+import dev.paxoskv.node.storage.mvstore.chunk.LeafReader;
 import dev.paxoskv.node.storage.versions.StateFile;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -65,6 +67,19 @@ final class MvStateFile implements StateFile {
         MVStore.TxCounter used = blocks.getStore().registerVersionUsage();
         try {
             return blocks.get(block);
+        } catch (MVStoreException | AssertionError e) {
+            throw unreadable(e);
+        } finally {
+            blocks.getStore().deregisterVersionUsage(used);
+        }
+    }
+
+    @Override
+    public @Nullable ByteBuffer borrow(long block) {
+        MVStore.TxCounter used = blocks.getStore().registerVersionUsage();
+        try {
+            ByteBuffer content = LeafReader.value(blocks, block);
+            return content == null ? StateFile.super.borrow(block) : content;
         } catch (MVStoreException | AssertionError e) {
             throw unreadable(e);
         } finally {

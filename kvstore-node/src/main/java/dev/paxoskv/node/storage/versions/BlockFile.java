@@ -2,6 +2,8 @@ package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The blocks of a state on disk, each with its {@linkplain BlockHead head}. A start builds the index from the heads, so it
  * reads no values.
  *
- * <p>One thread writes; {@link #get} and {@link #damaged} are thread-safe.
+ * <p>One thread writes; {@link #get}, {@link #borrow} and {@link #damaged} are thread-safe.
  */
 public final class BlockFile {
     private final StateFile blocks;
@@ -40,8 +42,20 @@ public final class BlockFile {
      *
      * @throws DamagedStateException if it is damaged
      */
+    @SuppressWarnings("ByteBufferBackingArray") // with its offset
     byte @Nullable [] get(long block) {
-        byte[] content = blocks.get(block);
+        ByteBuffer content = borrow(block);
+        if (content == null) {
+            return null;
+        }
+        byte[] array = content.array();
+        int from = content.arrayOffset();
+        return content.limit() == array.length ? array : Arrays.copyOfRange(array, from, from + content.limit());
+    }
+
+    /** The same without a copy: the content is valid until this thread reads the next block. */
+    @Nullable ByteBuffer borrow(long block) {
+        ByteBuffer content = blocks.borrow(block);
         if (content != null && !BlockFormat.isIntact(content, block)) {
             throw damaged("the block of changes from " + block + " on is damaged");
         }

@@ -127,6 +127,16 @@ public final class BlockFormat {
         return isIntact(block) && firstChange(block) == firstChange;
     }
 
+    /** The same for a block that fills a buffer. */
+    static boolean isIntact(ByteBuffer block, long firstChange) {
+        if (block.limit() < HEADER_BYTES) {
+            return false;
+        }
+        CRC32C crc = new CRC32C();
+        LongChecksums.update(crc, block.slice(Integer.BYTES, block.limit() - Integer.BYTES));
+        return block.getInt(0) == (int) crc.getValue() && block.getLong(2 * Integer.BYTES) == firstChange;
+    }
+
     static int count(byte[] block) {
         return intAt(block, Integer.BYTES);
     }

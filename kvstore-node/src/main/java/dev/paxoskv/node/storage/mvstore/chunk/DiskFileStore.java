@@ -45,7 +45,27 @@ public class DiskFileStore extends RandomAccessStore {
 
     /** Reads this number of bytes at a position. */
     final ByteBuffer read(long position, int length) {
-        ByteBuffer into = ByteBuffer.allocate(length);
+        return read(position, ByteBuffer.allocate(length));
+    }
+
+    /**
+     * Reads from the start of a page up to the limit of a buffer, or to the end of its chunk. Returns false, and reads nothing,
+     * if the chunk may not be in the file yet.
+     */
+    final boolean readSavedPage(long page, ByteBuffer into) {
+        SFChunk written = lastChunk;
+        SFChunk chunk = getChunks().get(DataUtils.getPageChunkId(page));
+        if (chunk == null || written == null || chunk.version > written.version || chunk.buffer != null) {
+            return false;
+        }
+        int offset = DataUtils.getPageOffset(page);
+        into.limit(Math.clamp((long) chunk.len * BLOCK_BYTES - offset, 0, into.limit()));
+        read(chunk.block * BLOCK_BYTES + offset, into);
+        return true;
+    }
+
+    private ByteBuffer read(long position, ByteBuffer into) {
+        int length = into.remaining();
         try {
             file.read(into, position);
         } catch (IOException e) {
