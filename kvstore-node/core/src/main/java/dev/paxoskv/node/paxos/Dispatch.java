@@ -17,10 +17,14 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides when a leader's messages leave: at once for a {@link QuickQuorum} and for members whose clients wait, and at the next
- * tick for all others. It only delays and drops messages, as the network may, so its mistakes do not affect safety.
+ * Decides when a leader's messages leave: at once for a {@link QuickQuorum} and for members whose clients wait, with the news
+ * that a slot is chosen for members with watchers, and at the next tick for all others. It only delays and drops messages, as
+ * the network may, so its mistakes do not affect safety.
  */
 final class Dispatch {
+    /** With slower syncs, a race of all disks gains more time than a saved frame. */
+    private static final long FAST_SYNC_MICROS = 2_000;
+
     private final Tuning tuning;
     private final Outbox outbox;
     private final BooleanSupplier isSteady;
@@ -79,7 +83,7 @@ final class Dispatch {
 
     /** Under load, the members take turns to be first, because the first message of a race has a head start. */
     <T> List<T> inTurn(List<T> members, long slot) {
-        if (!writes.isBusy(now) || !hasPatientMember()) {
+        if (!writes.isBusy(now) || !(hasFastDisk() || hasPatientMember())) {
             return members;
         }
         List<T> rotated = new ArrayList<>(members);
@@ -97,9 +101,12 @@ final class Dispatch {
     }
 
     void accept(MemberId member, Accept accept, boolean isNeeded) {
-        HeldMessages held = recipient(member).held;
+        Recipient recipient = recipient(member);
+        HeldMessages held = recipient.held;
+        // watchers need every chosen slot, and the vote is needed after all if the previous slot is still open
+        boolean isDue = !recipient.patient && (!held.isEmpty() || accept.chosenUpTo() > held.told());
         held.add(accept);
-        if (isNeeded || !writes.isBusy(now) || waits(member) || held.isFull(tuning)) {
+        if (isNeeded || isDue || !writes.isBusy(now) || waits(member) || held.isFull(tuning)) {
             held.send();
         }
     }
@@ -108,16 +115,21 @@ final class Dispatch {
         writes.answered(configuration.voters(), picked, votes);
     }
 
+    /** Members whose clients wait for an answer come first. */
     void commit(Collection<MemberId> members, Commit commit) {
+        List<HeldMessages> watched = new ArrayList<>(members.size());
         for (MemberId member : members) {
             if (!member.equals(outbox.self())) {
-                HeldMessages held = recipient(member).held;
-                held.add(commit);
+                Recipient recipient = recipient(member);
+                recipient.held.add(commit);
                 if (!writes.isBusy(now) || waits(member)) {
-                    held.send();
+                    recipient.held.send();
+                } else if (!recipient.patient) {
+                    watched.add(recipient.held);
                 }
             }
         }
+        watched.forEach(HeldMessages::send);
     }
 
     /** All members get a round at once, because a read that asks only a quorum would wait for each stall in it. */
@@ -131,10 +143,10 @@ final class Dispatch {
 
     void onAck(MemberId from, HeartbeatAck ack) {
         Recipient recipient = recipient(from);
-        recipient.patient = ack.patient();
-        if (!ack.patient()) {
+        if (recipient.patient && !ack.patient()) {
             recipient.held.send();
         }
+        recipient.patient = ack.patient();
     }
 
     /** A member has sent commands of this session, and its clients wait until it has applied them. */
@@ -168,10 +180,14 @@ final class Dispatch {
     private boolean waits(MemberId member) {
         Recipient recipient = recipient(member);
         return member.equals(outbox.self())
-                || !recipient.patient
+                || (!recipient.patient && !hasFastDisk())
                 || now < recipient.readsUntil
                 || recipient.held.told() < recipient.awaitedSlot
                 || !isSteady.getAsBoolean();
+    }
+
+    private boolean hasFastDisk() {
+        return outbox.disk().usualMicros() <= FAST_SYNC_MICROS;
     }
 
     private Recipient recipient(MemberId member) {

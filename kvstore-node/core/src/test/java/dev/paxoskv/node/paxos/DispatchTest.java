@@ -7,7 +7,9 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.simulation.ScriptedCluster;
 import dev.paxoskv.node.simulation.faults.Tamper;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
@@ -25,6 +27,7 @@ class DispatchTest {
 
     private ScriptedCluster cluster = new ScriptedCluster(1, 8, Tuning.defaults(), 1, Tamper.Factory.NONE);
     private final Set<MemberId> reached = new TreeSet<>();
+    private final Map<MemberId, Long> told = new TreeMap<>();
     private int fetches;
     private int number;
 
@@ -41,6 +44,11 @@ class DispatchTest {
         cluster.hold(envelope -> {
             if (envelope.message() instanceof Message.Accept || envelope.message() instanceof Message.Heartbeat) {
                 reached.add(envelope.to());
+            }
+            switch (envelope.message()) {
+                case Message.Accept accept -> told.merge(envelope.to(), accept.chosenUpTo(), Math::max);
+                case Message.Commit commit -> told.merge(envelope.to(), commit.chosenUpTo(), Math::max);
+                case Message _ -> {}
             }
             fetches += envelope.message() instanceof Message.FetchChosen ? 1 : 0;
             return false;
@@ -91,6 +99,47 @@ class DispatchTest {
         assertThat(fetches).isZero();
     }
 
+    private void watchEverywhere() {
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.patient(node, false);
+        }
+        var _ = mean(() -> put(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void watchedMembersOutsideTheQuorumGetASlotAsSoonAsItIsChosen(int size) {
+        start(size);
+        watchEverywhere();
+        int quorum = size / 2;
+        assertThat(mean(() -> hurried().size())).isBetween((double) quorum, quorum + 0.5);
+        for (int request = 0; request < REQUESTS; request++) {
+            cluster.put("other", request % size, "other", "v" + request);
+            var _ = put(0);
+            assertThat(told.values())
+                    .hasSize(size - 1)
+                    .containsOnly(cluster.status(0).chosenUpTo());
+            var _ = cluster.await("other");
+        }
+        assertThat(fetches).isZero();
+    }
+
+    @Test
+    void slowDisksAllRaceForWatchedMembers() {
+        start(3);
+        watchEverywhere();
+        for (int node = 0; node < 3; node++) {
+            cluster.slowDisk(node, true);
+        }
+        for (int request = 0; request < 20; request++) {
+            var _ = put(0);
+        }
+        for (int node = 0; node < 3; node++) {
+            cluster.slowDisk(node, false);
+        }
+        assertThat(hurried()).hasSize(2);
+    }
+
     @Test
     void readsAskAllMembers() {
         start(3);
@@ -100,14 +149,14 @@ class DispatchTest {
     }
 
     @Test
-    void slowMemberIsHurriedOnlyForItsWatchersAndReads() {
+    void slowMemberIsHurriedOnlyForItsReads() {
         start(3);
         cluster.slowDisk(1, true);
         var _ = mean(() -> put(0));
         assertThat(shareOf(1)).isLessThan(0.2);
         cluster.patient(1, false);
         var _ = put(0);
-        assertThat(shareOf(1)).isEqualTo(1);
+        assertThat(shareOf(1)).isLessThan(0.2);
         assertThat(shareOf(2)).isEqualTo(1);
         cluster.patient(1, true);
         assertThat(mean(() -> put(0) + read(1))).isLessThan(0.5);
@@ -124,9 +173,13 @@ class DispatchTest {
         assertThat(mean(() -> put(1))).isLessThan(before * 1.2);
     }
 
-    @Test
-    void deathOfThePickedMemberCostsOneTickOnce() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deathOfThePickedMemberCostsOneTickOnce(boolean watched) {
         start(3);
+        if (watched) {
+            watchEverywhere();
+        }
         Set<MemberId> picked = Stream.generate(this::hurried)
                 .limit(REQUESTS)
                 .filter(each -> each.size() == 1)
@@ -145,8 +198,11 @@ class DispatchTest {
         cluster.change("add", 0, new Change.AddLearner(cluster.member(3)));
         cluster.run(100);
         assertThat(cluster.outcome("add")).isEqualTo("done");
-        assertThat(shareOf(3)).as("it has never said that it is patient").isEqualTo(1);
-        assertThat(mean(() -> hurried().size())).isBetween(2.0, 2.5);
+        var _ = mean(() -> put(0));
+        MemberId learner = cluster.member(3).id();
+        assertThat(mean(() ->
+                        hurried().stream().filter(each -> !each.equals(learner)).count()))
+                .isBetween(1.0, 1.5);
     }
 
     @ParameterizedTest
