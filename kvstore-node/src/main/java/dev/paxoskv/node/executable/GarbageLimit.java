@@ -20,6 +20,9 @@ final class GarbageLimit {
     /** Meanwhile, the garbage can reach a quarter of the heap, and this multiple of the young generation. */
     private static final int MOST_YOUNG_SIZES = 10;
 
+    /** With half of that, and no more garbage than live objects, it works this long, so that few requests meet a pause. */
+    private static final int WORK_PER_RARE_PAUSE = 2_000;
+
     private final long young;
     private final long mostGarbage;
     private final long uncollected;
@@ -47,8 +50,12 @@ final class GarbageLimit {
         hasReleased = false;
         live = Math.min(live, used);
         long garbage = Math.max(young, live / GARBAGE_SHARE);
-        boolean early = nanosSinceFull < WORK_PER_PAUSE * pauseNanos;
-        return used > Math.max(uncollected, live + (early ? Math.max(garbage, mostGarbage) : garbage));
+        if (nanosSinceFull < WORK_PER_PAUSE * pauseNanos) {
+            garbage = Math.max(garbage, mostGarbage);
+        } else if (nanosSinceFull < WORK_PER_RARE_PAUSE * pauseNanos) {
+            garbage = Math.max(garbage, Math.min(live, mostGarbage / 2));
+        }
+        return used > Math.max(uncollected, live + garbage);
     }
 
     /** Counts a periodic check, and returns whether the node is idle and has memory to return. */

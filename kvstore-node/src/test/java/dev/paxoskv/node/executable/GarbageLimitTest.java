@@ -27,7 +27,17 @@ class GarbageLimitTest {
 
         assertThat(limit.isExceeded(most * MIB, 900)).isFalse();
         assertThat(limit.isExceeded(most * MIB + 1, 900)).isTrue();
-        assertThat(limit.isExceeded(75 * MIB, 1000)).isTrue();
+        assertThat(limit.isExceeded(75 * MIB, 60_000)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"128, 50, 74", "1024, 10, 34", "1024, 100, 200", "1024, 300, 420"})
+    void keepsPausesRareUnderALightLoadIfTheHeapHasRoom(long heap, long live, long most) {
+        GarbageLimit limit = new GarbageLimit(heap * MIB, 24 * MIB, 0);
+        limit.collected(live * MIB, 30, false);
+
+        assertThat(limit.isExceeded(most * MIB, 59_000)).isFalse();
+        assertThat(limit.isExceeded(most * MIB + 1, 1_000)).isTrue();
     }
 
     @Test
