@@ -379,6 +379,11 @@ final class ReplicaThreads {
         }
 
         @Override
+        public void sync() {
+            disk.wake();
+        }
+
+        @Override
         public void apply(List<ChosenQueue.Chosen> entries) {
             chosen.add(entries);
         }

@@ -52,6 +52,7 @@ public final class CoreLoop implements Worker.Task {
     private final TickSchedule ticks;
     private final int deadlineTicks;
     private final OpenRequests requests;
+    private final DeferredSync deferred = new DeferredSync();
     private final List<Effect.Persist> persists = new ArrayList<>();
     private final List<Effect.ServePage> pages = new ArrayList<>();
     private final List<ChosenQueue.Chosen> chosen = new ArrayList<>();
@@ -74,8 +75,11 @@ public final class CoreLoop implements Worker.Task {
         /** Sends a message to another member; may drop it. */
         void send(Envelope envelope);
 
-        /** Makes records durable. */
+        /** Queues records for the disk. */
         void persist(List<Effect.Persist> requests);
+
+        /** Starts to make the queued records durable. */
+        void sync();
 
         /** Applies entries. */
         void apply(List<ChosenQueue.Chosen> entries);
@@ -245,12 +249,14 @@ public final class CoreLoop implements Worker.Task {
         }
         readClock();
         takeAll(inputs, now);
+        boolean isSyncDue = false;
         while (ticks.take(now)) {
+            isSyncDue |= deferred.end();
             step(new SessionInput.Tick<>());
             outlets.statusDue(node);
         }
         ticks.quiet(node.quietTicks());
-        finishRound();
+        finishRound(isSyncDue);
         inRound = false;
     }
 
@@ -381,10 +387,16 @@ public final class CoreLoop implements Worker.Task {
     }
 
     /** Passes on the effects that were collected in this round. */
-    private void finishRound() {
+    private void finishRound(boolean isSyncDue) {
+        boolean isAwaited = false;
         if (!persists.isEmpty()) {
             outlets.persist(List.copyOf(persists));
+            isAwaited = !deferred.defers(
+                    persists, chosen.isEmpty() ? 0 : chosen.getLast().slot());
             persists.clear();
+        }
+        if (isAwaited || isSyncDue) {
+            outlets.sync();
         }
         pages.forEach(outlets::servePage); // after the writes: a page contains their result
         pages.clear();

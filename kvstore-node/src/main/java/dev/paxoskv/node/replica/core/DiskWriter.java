@@ -36,8 +36,9 @@ public final class DiskWriter implements Worker.Task {
         this.core = core;
     }
 
+    /** Queues requests. A sleeping thread takes them after {@link #wake} or a {@link #barrier}. */
     public void write(List<Persist> requests) {
-        mailbox.put(requests);
+        mailbox.putQuietly(requests);
     }
 
     /** Completes when all earlier requests are durable; is canceled if the thread ends first. */

@@ -67,7 +67,7 @@ public final class Mailbox<T> {
 
     /**
      * Adds an item even if the mailbox is full, without waking the owner. Use it if the caller is the owner, or adds another
-     * item or calls {@link #borrow} next.
+     * item or calls {@link #borrow} or {@link #wake} later.
      */
     public void putQuietly(T item) {
         lock.lock();

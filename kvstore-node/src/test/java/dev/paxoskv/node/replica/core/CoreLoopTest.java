@@ -127,6 +127,84 @@ class CoreLoopTest {
         assertThat(readIndexRequests(sent)).hasSize(2);
     }
 
+    /** A follower that counts its syncs. Its disk completes nothing. */
+    private final class Follower extends Outlets {
+        private static final Ballot BALLOT = new Ballot(1, LEADER);
+
+        private final CoreLoop core =
+                new CoreLoop(node(3), SELF, this, machine::view, () -> now, new WallClock(() -> 0, () -> 0), TICK, 250);
+        private long slot;
+        private long queued;
+        private long applied;
+        private int syncs;
+
+        /** Returns the syncs that an entry starts. */
+        int accept(int bytes, boolean isChosen) {
+            syncs = 0;
+            slot++;
+            Entry entry = Entry.Batch.of(List.of(new Command(1, slot, slot, new byte[bytes])));
+            core.received(fromLeader(new Message.Accept(BALLOT, slot, entry, slot - 1)));
+            if (isChosen) {
+                core.received(fromLeader(new Message.Commit(BALLOT, slot)));
+            }
+            core.runOnce(0);
+            assertThat(applied).isEqualTo(isChosen ? slot : slot - 1);
+            return syncs;
+        }
+
+        int tick() {
+            syncs = 0;
+            now += TICK;
+            core.runOnce(0);
+            return syncs;
+        }
+
+        @Override
+        public void send(Envelope envelope) {
+            assertThat(envelope.message()).isNotInstanceOf(Message.Accepted.class);
+        }
+
+        @Override
+        public void persist(List<Effect.Persist> requests) {
+            queued = slot;
+        }
+
+        @Override
+        public void sync() {
+            syncs++;
+        }
+
+        @Override
+        public void apply(List<ChosenQueue.Chosen> entries) {
+            applied = entries.getLast().slot();
+            assertThat(queued).isGreaterThanOrEqualTo(applied);
+        }
+    }
+
+    @Test
+    void entryThatArrivesChosenWaitsForTheNextSyncOrTick() {
+        Follower follower = new Follower();
+        assertThat(follower.accept(10, true)).as("with a promise").isOne();
+        assertThat(follower.accept(10, true)).isZero();
+        assertThat(follower.accept(10, false)).isOne();
+        assertThat(follower.tick()).isZero();
+        assertThat(follower.accept(10, true)).isZero();
+        assertThat(follower.tick()).isOne();
+        assertThat(follower.tick()).isZero();
+    }
+
+    @Test
+    void onlyAFewSmallEntriesWaitForASync() {
+        Follower follower = new Follower();
+        assertThat(follower.accept(10, false)).isOne();
+        for (int entry = 0; entry < DeferredSync.MOST_WRITES; entry++) {
+            assertThat(follower.accept(10, true)).isZero();
+        }
+        assertThat(follower.accept(10, true)).isOne();
+        assertThat(follower.accept(DeferredSync.MOST_BYTES - 100, true)).isZero();
+        assertThat(follower.accept(100, true)).isOne();
+    }
+
     private static List<Envelope> fromLeader(Message message) {
         return List.of(new Envelope(new ClusterId(5), LEADER, SELF, Envelope.PROTOCOL_VERSION, message));
     }
@@ -243,6 +321,9 @@ class CoreLoopTest {
             }
             afterApply.run();
         }
+
+        @Override
+        public void sync() {}
 
         @Override
         public void servePage(Effect.ServePage page) {}
