@@ -169,6 +169,13 @@ public final class BenchCommand implements Callable<Integer> {
     private int watchers;
 
     @Option(
+            names = "--watchers-per-stream",
+            defaultValue = "100",
+            paramLabel = "N",
+            description = "Watchers that share a gRPC stream (default: ${DEFAULT-VALUE}).")
+    private int watchersPerStream;
+
+    @Option(
             names = "--lease-ttl",
             defaultValue = "1h",
             paramLabel = "DURATION",
@@ -239,6 +246,7 @@ public final class BenchCommand implements Callable<Integer> {
                 seed,
                 work.needsKeys() && !skipLoad,
                 within("--watchers", watchers, 1, MAX_WATCHERS),
+                within("--watchers-per-stream", watchersPerStream, 1, MAX_WATCHERS),
                 within("--lease-ttl", leaseTtl, 1, MAX_SECONDS));
     }
 

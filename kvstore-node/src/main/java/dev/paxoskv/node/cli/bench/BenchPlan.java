@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ioThreads threads that read and write the connections
  * @param load write every key before the run
  * @param watchers watchers of the workload {@link Workload#WATCH}
+ * @param watchersPerStream the most watchers that share a gRPC stream
  * @param leaseTtl seconds that a lease lives
  */
 record BenchPlan(
@@ -37,6 +38,7 @@ record BenchPlan(
         long seed,
         boolean load,
         int watchers,
+        int watchersPerStream,
         int leaseTtl) {
 
     Endpoint endpointOf(int client) {

@@ -30,6 +30,9 @@ final class BenchReport {
             text.format(" p%s %.2f ", name(percentile), millis(percentile));
         }
         text.format(" max %.2f%n", result.latencies().getMaxValue() / 1000.0);
+        if (result.watched().events() > 0) {
+            text.format("messages     %.2f per event%n", result.watched().messagesPerEvent());
+        }
         text.format("errors       %,d%n", result.errorCount());
         result.errors().forEach((kind, count) -> text.format("  %,d x %s%n", count, kind));
         appendServers(text);
@@ -74,6 +77,9 @@ final class BenchReport {
             latency.put("p" + name(percentile), millis(percentile));
         }
         latency.put("max", result.latencies().getMaxValue() / 1000.0);
+        if (result.watched().events() > 0) {
+            json.put("messages_per_event", result.watched().messagesPerEvent());
+        }
         json.put("errors", result.errorCount());
         ObjectNode kinds = json.putObject("errors_by_kind");
         result.errors().forEach(kinds::put);

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param seconds the measured time, without warm-up
  * @param latencies of the successful operations that ended in the measured time, in microseconds
  * @param errors by kind, of the whole run including loading and warm-up
+ * @param watched in the measured time
  * @param servers null if the server processes were not measured
  */
 record BenchResult(
@@ -18,6 +19,7 @@ record BenchResult(
         double seconds,
         Histogram latencies,
         Map<String, Long> errors,
+        WatchTraffic watched,
         @Nullable ServerUse servers) {
 
     long operations() {

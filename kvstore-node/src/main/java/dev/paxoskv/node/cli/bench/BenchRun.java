@@ -76,18 +76,20 @@ final class BenchRun {
         LoadClients clients = new LoadClients(plan.clients(), work, pace, measurements, scheduler);
         watch("warm-up", plan.warmUp(), Long.MAX_VALUE, clients);
         pace.restart(System.nanoTime());
-        BenchResult result = measure(clients);
+        BenchResult result = measure(clients, target);
         clients.stop();
         if (!clients.await(plan.timeout().plus(TICK))) {
             measurements.failure("no completion after the timeout");
         }
-        return new BenchResult(plan, result.seconds(), result.latencies(), measurements.errors(), result.servers());
+        return new BenchResult(
+                plan, result.seconds(), result.latencies(), measurements.errors(), result.watched(), result.servers());
     }
 
-    private BenchResult measure(LoadClients clients) throws InterruptedException, IOException {
+    private BenchResult measure(LoadClients clients, BenchTarget target) throws InterruptedException, IOException {
         boolean withServers = servers.isMeasurable();
         double serverCpu = withServers ? servers.cpuSeconds() : 0;
         double ownCpu = withServers ? servers.ownCpuSeconds() : 0;
+        WatchTraffic watched = target.watched();
         long start = System.nanoTime();
         Histogram latencies = watch("measure", plan.measure(), plan.operations(), clients);
         double seconds = (System.nanoTime() - start) / 1e9;
@@ -95,7 +97,13 @@ final class BenchRun {
                 ? new BenchResult.ServerUse(
                         servers.cpuSeconds() - serverCpu, servers.ownCpuSeconds() - ownCpu, servers.memory())
                 : null;
-        return new BenchResult(plan, seconds, latencies, measurements.errors(), use);
+        return new BenchResult(
+                plan,
+                seconds,
+                latencies,
+                measurements.errors(),
+                target.watched().since(watched),
+                use);
     }
 
     /** Runs the clients for {@code length}, or until enough operations have ended, and returns the latencies of that time. */

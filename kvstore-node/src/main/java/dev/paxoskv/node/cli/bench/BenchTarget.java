@@ -8,6 +8,11 @@ interface BenchTarget extends AutoCloseable {
     /** Sends one request of client {@code client}. A client always uses the same endpoint. */
     void send(int client, BenchOperation operation, Completion completion);
 
+    /** Returns what the watchers have received so far. */
+    default WatchTraffic watched() {
+        return WatchTraffic.NONE;
+    }
+
     @Override
     void close();
 }

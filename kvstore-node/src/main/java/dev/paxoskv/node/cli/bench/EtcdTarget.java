@@ -38,7 +38,7 @@ final class EtcdTarget implements BenchTarget {
             plan.endpoints().forEach(endpoint -> channels.add(connect(endpoint, plan.tls())));
         }
         if (plan.workload() == Workload.WATCH) {
-            watchers.open(channels, plan.timeout().toMillis());
+            watchers.open(channels, plan.watchersPerStream(), plan.timeout().toMillis());
         }
     }
 
@@ -125,6 +125,11 @@ final class EtcdTarget implements BenchTarget {
             }
             return response.getKvsCount() == limit ? null : "key is missing";
         });
+    }
+
+    @Override
+    public WatchTraffic watched() {
+        return watchers.traffic();
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatcherGroup {
     private static final String PREFIX = "watched/";
-    private static final int WATCHERS_PER_STREAM = 100;
 
     private final int watchers;
     private final AtomicReferenceArray<@Nullable Round> rounds;
     private final CountDownLatch created;
+    private final LongAdder messages = new LongAdder();
+    private final LongAdder events = new LongAdder();
     private volatile @Nullable String failure;
 
     /** An operation under way. */
@@ -51,13 +53,13 @@ final class WatcherGroup {
     }
 
     /** Creates the watchers, spread over the channels, and waits until the servers have confirmed them. */
-    void open(List<? extends Channel> channels, long timeoutMillis) {
+    void open(List<? extends Channel> channels, int perStream, long timeoutMillis) {
         WatchRequest create = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(PREFIX))
                         .setRangeEnd(ByteString.copyFromUtf8("watched0")))
                 .build();
-        int streams = (watchers + WATCHERS_PER_STREAM - 1) / WATCHERS_PER_STREAM;
+        int streams = Math.ceilDiv(watchers, perStream);
         for (int stream = 0; stream < streams; stream++) {
             StreamObserver<WatchRequest> requests =
                     WatchGrpc.newStub(channels.get(stream % channels.size())).watch(new Events());
@@ -75,6 +77,10 @@ final class WatcherGroup {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    WatchTraffic traffic() {
+        return new WatchTraffic(messages.sum(), events.sum());
     }
 
     static ByteString key(int client) {
@@ -110,6 +116,10 @@ final class WatcherGroup {
                 created.countDown();
             } else if (response.getCanceled()) {
                 fail("watch canceled: " + response.getCancelReason());
+            }
+            if (response.getEventsCount() > 0) {
+                events.add(response.getEventsCount());
+                messages.increment();
             }
             response.getEventsList().forEach(event -> told(event.getKv().getKey()));
         }

@@ -91,8 +91,17 @@ class BenchCommandTest {
 
                 assertThat(run.exitCode()).as(run.errors() + run.text()).isEqualTo(ExitCode.OK);
                 assertThat(json(run).path("operations").asLong()).isPositive();
+                assertThat(json(run).has("messages_per_event")).isEqualTo(workload.equals("watch"));
             }
         }
+    }
+
+    @Test
+    void aStreamNeedsAWatcher() {
+        CommandLineRun run = bench("--workload", "watch", "--watchers-per-stream", "0");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.errors()).contains("--watchers-per-stream must be from 1 to");
     }
 
     @Test

@@ -53,8 +53,9 @@ class BenchReportTest {
                 1,
                 true,
                 100,
+                100,
                 3600);
-        return new BenchResult(plan, 4, latencies, new TreeMap<>(errors), servers);
+        return new BenchResult(plan, 4, latencies, new TreeMap<>(errors), WatchTraffic.NONE, servers);
     }
 
     private static BenchResult.ServerUse use() {
@@ -97,6 +98,17 @@ class BenchReportTest {
         assertThat(json.path("errors_by_kind").path("timeout").asLong()).isEqualTo(3);
         assertThat(json.path("server_cpu_s_per_10k").asDouble()).isEqualTo(2.5);
         assertThat(json.path("servers").path(1).path("rss_peak_kib").asLong()).isEqualTo(1024);
+    }
+
+    @Test
+    void printsMessagesPerEventOnlyWithEvents() {
+        BenchResult plain = result(Map.of(), null);
+        BenchReport watched = new BenchReport(
+                new BenchResult(plain.plan(), 4, plain.latencies(), Map.of(), new WatchTraffic(25, 100), null));
+
+        assertThat(watched.text()).contains("messages     0.25 per event");
+        assertThat(watched.json().path("messages_per_event").asDouble()).isEqualTo(0.25);
+        assertThat(new BenchReport(plain).json().has("messages_per_event")).isFalse();
     }
 
     @Test
