@@ -22,12 +22,15 @@ authorityKeyIdentifier = keyid
 extendedKeyUsage = clientAuth
 authorityKeyIdentifier = keyid
 """
+P_256 = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256")
+RSA_2048 = ("-newkey", "rsa:2048")
 
 
 class Certificates:
     """PEM files that OpenSSL creates in a directory, from a new authority."""
 
-    def __init__(self, directory: pathlib.Path) -> None:
+    def __init__(self, directory: pathlib.Path, keys: tuple[str, ...] = P_256) -> None:
+        self.keys = keys
         directory.mkdir(parents=True, exist_ok=True)
         self.configuration = directory / "openssl.cnf"
         self.configuration.write_text(CONFIGURATION)
@@ -43,7 +46,7 @@ class Certificates:
     def create(self, kind: str, subject: str, certificate: pathlib.Path, key: pathlib.Path, *issuer: object) -> None:
         command = [
             *("openssl", "req", "-x509", "-config", self.configuration, "-extensions", kind, "-subj", subject),
-            *("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc", "-days", 30),
+            *(*self.keys, "-noenc", "-days", 30),
             *("-out", certificate, "-keyout", key, *issuer),
         ]
         subprocess.run([str(word) for word in command], check=True, stderr=subprocess.DEVNULL)

@@ -38,12 +38,12 @@ def free_ports(count: int) -> list[int]:
     return found
 
 
-def wait_until(what: str, condition, seconds: float = START_LIMIT) -> None:
+def wait_until(what: str, condition, seconds: float = START_LIMIT, pause: float = 0.005) -> None:
     end = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > end:
             raise RuntimeError(f"timed out after {seconds:.0f} s: {what}")
-        time.sleep(0.005)
+        time.sleep(pause)
 
 
 class Cluster:
@@ -52,6 +52,7 @@ class Cluster:
     name = ""
     client = PAXOSKV  # the program whose command `bench` generates the load
     round_trip_ms = 0.0  # added between the members
+    poll_seconds = 0.005  # between the reads that wait for a start
 
     def __init__(self, work: pathlib.Path, nodes: int, certificates: Certificates | None = None, users: bool = True) -> None:
         self.users = users
@@ -145,7 +146,7 @@ class Cluster:
                 raise RuntimeError(f"a node of {self.name} exited; see {self.directory}/node{node}.log")
             return self.get(node, "ready")
 
-        wait_until(f"start of {self.name} node {node}", ready)
+        wait_until(f"start of {self.name} node {node}", ready, pause=self.poll_seconds)
 
     def wait_for_state(self, node: int) -> None:
         """PaxosKV serves REST, which has the state, later than reads and writes over etcd's API."""

@@ -3,22 +3,17 @@
 from __future__ import annotations
 
 import argparse
-import contextlib
 import json
-import os
-import pathlib
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
 
+import control_groups
 import pairs
 from etcd_and_paxoskv import SYSTEMS, Cluster
 from light_load_figures import CLIENTS
 from pairs import CLIENT_WARM_UP, LEAST_PAIRS
 
-CGROUPS = pathlib.Path("/sys/fs/cgroup")
-PERIOD = 100_000  # microseconds, as in Kubernetes
 RATE = 100
 FAILED = "failed puts"
 
@@ -29,30 +24,9 @@ def cores(text: str) -> float:
     return float(text)
 
 
-@contextlib.contextmanager
-def cpu_group(limit: float, node: int = 0) -> Iterator[pathlib.Path]:
-    """A control group with a limit in cores. Programs detect it as they do in a container."""
-    version_1 = (CGROUPS / "cpu/cpu.cfs_quota_us").exists()
-    group = (CGROUPS / "cpu" if version_1 else CGROUPS) / f"paxoskv-compare-{os.getpid()}-{node}"
-    group.mkdir()
-    try:
-        if version_1:
-            (group / "cpu.cfs_period_us").write_text(str(PERIOD))
-            (group / "cpu.cfs_quota_us").write_text(str(round(limit * PERIOD)))
-        else:
-            (group / "cpu.max").write_text(f"{round(limit * PERIOD)} {PERIOD}")
-        yield group
-    finally:
-        group.rmdir()
-
-
 def obstacle() -> str | None:
     """Why this process cannot limit a node; None if it can."""
-    try:
-        with cpu_group(1):
-            return None
-    except OSError as failure:
-        return f"a CPU limit needs root and a writable control group: {failure}"
+    return control_groups.obstacle(control_groups.cpu_group(1))
 
 
 def measure(options: argparse.Namespace) -> None:
@@ -67,8 +41,8 @@ def measure(options: argparse.Namespace) -> None:
 
 def sample(cluster: Cluster, options: argparse.Namespace) -> dict[str, float]:
     print(f"{cluster.name}: limited", file=sys.stderr, flush=True)
-    with cpu_group(options.cpus) as group:
-        cluster.wrapper = ["sh", "-c", 'echo $$ >"$0" && exec "$@"', group / "cgroup.procs"]
+    with control_groups.cpu_group(options.cpus) as group:
+        cluster.wrapper = control_groups.wrapper(group)
         started = time.monotonic()
         with cluster:
             start = {"ms until the first linearizable read": 1000 * (cluster.ready_at - started)}

@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import NamedTuple
 
+import control_groups
 import limited_figures
 import noisy_figures as noisy
 import pairs
@@ -73,7 +74,7 @@ def sample(protocol: str, options: argparse.Namespace, system: type[Cluster]) ->
     processors = sorted(os.sched_getaffinity(0))
     half = len(processors) // 2
     with contextlib.ExitStack() as stack:
-        groups = [stack.enter_context(limited_figures.cpu_group(options.cpus, node)) for node in range(3)]
+        groups = [stack.enter_context(control_groups.cpu_group(options.cpus, node)) for node in range(3)]
         stack.enter_context(cluster)
         node = noisy.members(cluster, options)[0]
         if role == "gets":

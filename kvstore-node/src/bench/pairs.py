@@ -60,6 +60,14 @@ def cell(samples: Samples, name: str) -> str:
     return f"{medians} (**{number(statistics.median(ratios))}**{spread})"
 
 
+def columns(etcd: Sequence[Sample], paxoskv: Sequence[Sample], name: str) -> list[str]:
+    """The same in four cells: both medians, the median ratio and its range. A run without the figure has no ratio."""
+    values = [[sample[name] for sample in rounds if name in sample] for rounds in (etcd, paxoskv)]
+    ratios = [ours[name] / theirs[name] for theirs, ours in zip(etcd, paxoskv) if theirs.get(name) and name in ours]
+    spread = f"{number(min(ratios))} to {number(max(ratios))}" if len(ratios) > 1 else "–"
+    return [*(number(statistics.median(each)) if each else "–" for each in (*values, ratios)), spread]
+
+
 def print_row(*cells: object) -> None:
     print("| " + " | ".join(map(str, cells)) + " |", flush=True)
 

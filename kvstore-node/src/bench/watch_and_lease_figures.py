@@ -14,17 +14,25 @@ from typing import Any
 
 import pairs
 from etcd_and_paxoskv import Cluster
+from noisy_figures import positive
 from pairs import Bench, Sample
 
 WARM_UP = 5  # seconds, of the puts around expiring leases
 SECONDS = 10
 WATCHERS = {100: 8, 10_000: 1}  # watchers, and clients that write
 PACED_WATCHERS = 1_000
-PACED_PUTS = 100  # a second
+OWN_STREAMS = ("--watchers-per-stream", 1)
 EXPIRING_LEASES = 1_000
 IDLE_SECONDS = 30
 COMPILERS = ("C1 Compiler", "C2 Compiler")
 PUTS = ("--workload", "put", "--clients", 16, "--rate", 300)
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    group = parser.add_argument_group('the figure "watch"')
+    group.add_argument("--watchers", type=int, choices=sorted([*WATCHERS, PACED_WATCHERS]), help="only the rows with so many")
+    rate = f"puts a second for {PACED_WATCHERS:,} watchers (default: %(default)s)"
+    group.add_argument("--watch-rate", type=positive, default=100, help=rate)
 
 
 def measure(clusters: list[Cluster], figures: list[str], bench: Bench, options: argparse.Namespace) -> None:
@@ -39,8 +47,14 @@ def measure(clusters: list[Cluster], figures: list[str], bench: Bench, options: 
             pairs.print_figures(pairs.run_warm(sample, clusters, rounds, warm_up))
 
     for watchers in WATCHERS:
-        compare("watch", partial(watch, watchers), options.rounds, options.warm_up)
-    compare("watch", paced_watch, options.rounds, options.warm_up)
+        if options.watchers in (None, watchers):
+            compare("watch", partial(watch, watchers), options.rounds, options.warm_up)
+    if "watch" in figures and options.watchers in (None, PACED_WATCHERS):
+        compare("watch", partial(paced_watch, options.watch_rate, False), options.rounds, options.warm_up)
+        if OWN_STREAMS[0] in subprocess.check_output([Cluster.client, "bench", "--help"], text=True):
+            compare("watch", partial(paced_watch, options.watch_rate, True), options.rounds, options.warm_up)
+        else:
+            print("this load generator is too old to count messages, and to give each watcher a stream", file=sys.stderr)
     compare("lease", lease, options.rounds, options.warm_up)
     if options.leases:
         compare("lease", partial(expiring_and_idle_leases, options), 1, min(WARM_UP, options.warm_up))
@@ -65,25 +79,26 @@ class Runner:
 
 def watch(watchers: int, run: Runner) -> Sample:
     load = ("--workload", "watch", "--watchers", watchers, "--clients", WATCHERS[watchers], "--timeout", 60)
-    result = run(*load, nodes=[0])
-    name = f"watch, {watchers:,} watchers of one node"
-    return {
+    return watch_rows(f"watch, {watchers:,} watchers of one node", watchers, run(*load, nodes=[0]))
+
+
+def paced_watch(rate: int, own_streams: bool, run: Runner) -> Sample:
+    """Both systems have the same work only if they send as many events a second, and as many messages for each."""
+    load = ("--workload", "watch", "--watchers", PACED_WATCHERS, "--rate", rate, "--timeout", 60)
+    result = run(*load, "--clients", 8, *(OWN_STREAMS if own_streams else ()))
+    streams = "a stream for each" if own_streams else "100 on a stream"
+    return watch_rows(f"{PACED_WATCHERS:,} watchers of all nodes, {streams}, {rate} puts a second", PACED_WATCHERS, result)
+
+
+def watch_rows(name: str, watchers: int, result: dict[str, Any]) -> Sample:
+    rows = {
         f"{name}: events/s": result["operations_per_second"] * watchers,
         f"{name}: p99 until the last one has the event, ms": result["latency_ms"]["p99"],
         f"{name}: server CPU s / 10,000 events": result["server_cpu_s_per_10k"] / watchers,
     }
-
-
-def paced_watch(run: Runner) -> Sample:
-    """Both systems have the same work, unless the first figure shows that one falls behind."""
-    load = ("--workload", "watch", "--watchers", PACED_WATCHERS, "--rate", PACED_PUTS, "--timeout", 60)
-    result = run(*load, "--clients", 8)
-    name = f"{PACED_WATCHERS:,} watchers of all nodes, {PACED_PUTS} puts a second"
-    return {
-        f"{name}: events/s": result["operations_per_second"] * PACED_WATCHERS,
-        f"{name}: p99 until the last one has the event, ms": result["latency_ms"]["p99"],
-        f"{name}: server CPU s / 10,000 events": result["server_cpu_s_per_10k"] / PACED_WATCHERS,
-    }
+    if "messages_per_event" in result:
+        rows[f"{name}: messages for each event"] = result["messages_per_event"]
+    return rows
 
 
 def lease(run: Runner) -> Sample:
