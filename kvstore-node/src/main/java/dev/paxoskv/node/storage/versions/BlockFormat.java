@@ -210,6 +210,15 @@ public final class BlockFormat {
         return at(block, index).afterKey().info();
     }
 
+    static int subRevision(byte[] block, int index) {
+        return at(block, index).afterKey().subRevision();
+    }
+
+    /** Returns a value as a slice of the block. */
+    static ByteBuffer value(byte[] block, int index) {
+        return at(block, index).afterKey().value();
+    }
+
     private static VersionReader at(byte[] block, int index) {
         int offset = HEADER_BYTES + index * TABLE_ENTRY_BYTES + Integer.BYTES;
         int end = index + 1 < count(block) ? intAt(block, offset + TABLE_ENTRY_BYTES) : block.length;

@@ -37,8 +37,9 @@ final class Blocks {
      * The position of a version: in an encoded block, or in memory.
      *
      * @param mayBeDead false if the index refers to it for certain. Exact only while compaction pauses
+     * @param moves the count of moves when its block was read
      */
-    record Found(byte[] block, int index, @Nullable StoredVersion inMemory, boolean mayBeDead) {
+    record Found(byte[] block, int index, @Nullable StoredVersion inMemory, boolean mayBeDead, int moves) {
         private static final byte[] NO_BLOCK = {};
 
         /** The number of the change that wrote the version. */
@@ -47,21 +48,33 @@ final class Blocks {
         }
 
         static @Nullable Found inMemory(@Nullable StoredVersion stored) {
-            return stored == null ? null : new Found(NO_BLOCK, 0, stored, true);
+            return stored == null ? null : new Found(NO_BLOCK, 0, stored, true, 0);
         }
 
         /** Returns the position of a version in a block, or null if the block has fewer versions. */
-        static @Nullable Found inBlock(byte[] block, int index, boolean mayBeDead) {
-            return index < BlockFormat.count(block) ? new Found(block, index, null, mayBeDead) : null;
+        static @Nullable Found inBlock(byte[] block, int index, boolean mayBeDead, int moves) {
+            return index < BlockFormat.count(block) ? new Found(block, index, null, mayBeDead, moves) : null;
         }
 
         /** Returns the next version, or null if it is not in the same block. */
         @Nullable Found nextInBlock() {
-            return inMemory == null ? inBlock(block, index + 1, mayBeDead) : null;
+            return inMemory == null ? inBlock(block, index + 1, mayBeDead, moves) : null;
         }
 
         Version version() {
             return inMemory == null ? BlockFormat.version(block, index) : inMemory.version();
+        }
+
+        int subRevision() {
+            return inMemory == null
+                    ? BlockFormat.subRevision(block, index)
+                    : inMemory.version().subRevision();
+        }
+
+        ByteBuffer value() {
+            return inMemory == null
+                    ? BlockFormat.value(block, index)
+                    : ByteBuffer.wrap(inMemory.version().value());
         }
 
         byte[] key() {
@@ -108,7 +121,7 @@ final class Blocks {
 
     private @Nullable Version versionIn(Block block, long change) {
         Version cached = cache.version(block, change);
-        byte[] content = cached == null ? content(block) : null;
+        byte[] content = cached == null ? content(block, true) : null;
         return content == null ? cached : BlockFormat.versionOf(ByteBuffer.wrap(content), change);
     }
 
@@ -118,6 +131,16 @@ final class Blocks {
      * @throws DamagedStateException if it cannot be read
      */
     @Nullable Found findFrom(long change) {
+        return findFrom(change, null, true);
+    }
+
+    /**
+     * The same for a cursor.
+     *
+     * @param last the version of the change before, if it ends its block. That is not read again if a gap follows it
+     * @param caches whether the blocks that it reads enter the cache
+     */
+    @Nullable Found findFrom(long change, @Nullable Found last, boolean caches) {
         while (true) {
             int movesBefore = moves;
             OpenBlock newest = open;
@@ -127,16 +150,19 @@ final class Blocks {
             BlockDirectory searched = directory;
             Found found = null;
             boolean complete = true;
-            for (int i = Math.max(0, searched.indexOf(change)); complete && found == null && i < searched.size(); i++) {
+            boolean continues = last != null && last.inMemory == null && last.moves == movesBefore;
+            int first = continues ? searched.indexOf(change - 1) + 1 : Math.max(0, searched.indexOf(change));
+            for (int i = first; complete && found == null && i < searched.size(); i++) {
                 Block block = searched.get(i);
-                byte[] content = content(block);
+                byte[] content = content(block, caches);
                 complete = content != null;
                 found = content == null
                         ? null
                         : Found.inBlock(
                                 content,
                                 BlockFormat.indexFrom(content, change),
-                                block.usage().hasDead());
+                                block.usage().hasDead(),
+                                movesBefore);
             }
             if (!movedSince(movesBefore)) {
                 if (!complete) {
@@ -161,11 +187,11 @@ final class Blocks {
     }
 
     /** Returns the content of a block, or null if the file no longer has it. */
-    private byte @Nullable [] content(Block block) {
+    private byte @Nullable [] content(Block block, boolean caches) {
         byte[] content = cache.get(block);
         if (content == null) {
             content = file.get(block.firstChange());
-            if (content != null) {
+            if (content != null && caches) {
                 cache.add(block, content);
             }
         }
@@ -174,6 +200,11 @@ final class Blocks {
 
     /** The last change of all revisions up to the given one, or 0 if there is none. */
     long lastChange(long revision) {
+        return lastChange(revision, true);
+    }
+
+    /** The same, with the choice whether the block that it reads enters the cache. */
+    long lastChange(long revision, boolean caches) {
         while (true) {
             int movesBefore = moves;
             long last = open.lastChange(revision);
@@ -182,7 +213,7 @@ final class Blocks {
             }
             BlockDirectory searched = directory;
             int block = searched.indexOfRevision(revision);
-            byte[] content = block < 0 ? null : content(searched.get(block));
+            byte[] content = block < 0 ? null : content(searched.get(block), caches);
             if (!movedSince(movesBefore)) {
                 if (block < 0) {
                     return 0;

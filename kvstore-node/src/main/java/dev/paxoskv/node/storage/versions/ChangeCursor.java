@@ -4,6 +4,7 @@ import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import dev.paxoskv.node.storage.versions.index.IndexReader;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The versions in the order of their changes. Keeps one block at a time. */
@@ -11,6 +12,7 @@ final class ChangeCursor implements VersionCursor {
     private final Blocks blocks;
     private final IndexReader index;
     private final long lastChange;
+    private final boolean caches;
     private long nextChange;
     private Blocks.@Nullable Found here;
 
@@ -18,12 +20,15 @@ final class ChangeCursor implements VersionCursor {
      * Creates a cursor that starts with the first change that is not before a position.
      *
      * @param lastChange the last change to show
+     * @param caches whether the blocks that it passes enter the cache
      */
-    ChangeCursor(Blocks blocks, IndexReader index, long fromRevision, int fromSubRevision, long lastChange) {
+    ChangeCursor(
+            Blocks blocks, IndexReader index, long fromRevision, int fromSubRevision, long lastChange, boolean caches) {
         this.blocks = blocks;
         this.index = index;
         this.lastChange = lastChange;
-        nextChange = blocks.lastChange(fromRevision - 1) + 1;
+        this.caches = caches;
+        nextChange = blocks.lastChange(fromRevision - 1, caches) + 1;
         if (fromSubRevision > 0) {
             skip(fromSubRevision, Math.min(lastChange, blocks.lastChange(fromRevision)) + 1);
         }
@@ -35,7 +40,7 @@ final class ChangeCursor implements VersionCursor {
         while (nextChange < end) {
             long middle = (nextChange + end) >>> 1;
             Blocks.Found found = blocks.findFrom(middle);
-            if (found != null && found.change() < end && found.version().subRevision() < toSubRevision) {
+            if (found != null && found.change() < end && found.subRevision() < toSubRevision) {
                 nextChange = found.change() + 1;
             } else {
                 end = middle;
@@ -47,7 +52,7 @@ final class ChangeCursor implements VersionCursor {
     public boolean next() {
         Blocks.Found found = here == null ? null : here.nextInBlock();
         if (found == null && nextChange <= lastChange) {
-            found = blocks.findFrom(nextChange);
+            found = blocks.findFrom(nextChange, here, caches);
         }
         if (found == null || found.change() > lastChange) {
             here = null;
@@ -72,6 +77,16 @@ final class ChangeCursor implements VersionCursor {
     @Override
     public Version version() {
         return here().version();
+    }
+
+    @Override
+    public int subRevision() {
+        return here().subRevision();
+    }
+
+    @Override
+    public ByteBuffer value() {
+        return here().value();
     }
 
     @Override

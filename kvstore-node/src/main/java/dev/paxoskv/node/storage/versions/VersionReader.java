@@ -3,6 +3,7 @@ package dev.paxoskv.node.storage.versions;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -50,6 +51,17 @@ final class VersionReader {
         long modRevision = number();
         number();
         return new VersionInfo(modRevision, number(), number(), number(), end - at);
+    }
+
+    int subRevision() {
+        number();
+        return (int) number();
+    }
+
+    /** Returns the value without a copy. */
+    ByteBuffer value() {
+        int length = info().valueBytes();
+        return ByteBuffer.wrap(bytes, at, length);
     }
 
     private long number() {

@@ -81,7 +81,12 @@ class VersionView implements StateView {
 
     @Override
     public VersionCursor changes(long fromRevision, int fromSubRevision) {
-        return new ChangeCursor(values.blocks, index, fromRevision, fromSubRevision, lastChange);
+        return new ChangeCursor(values.blocks, index, fromRevision, fromSubRevision, lastChange, true);
+    }
+
+    @Override
+    public VersionCursor scanChanges(long fromRevision, int fromSubRevision) {
+        return new ChangeCursor(values.blocks, index, fromRevision, fromSubRevision, lastChange, false);
     }
 
     @Override

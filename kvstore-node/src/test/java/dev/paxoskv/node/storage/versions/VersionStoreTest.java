@@ -444,4 +444,20 @@ class VersionStoreTest {
         put("twice", new byte[8_000]);
         return allowCompaction();
     }
+
+    @Test
+    void aCursorContinuesInABlockThatCompactionHasMergedWithItsLastOne() {
+        for (int i = 0; i < 20; i++) {
+            put("dead", new byte[7_000]);
+            put("k" + i, new byte[1_500]);
+        }
+        VersionCursor changes = allowCompaction().changes(2, 0);
+        assertThat(changes.next()).isTrue();
+        assertThat(changes.key()).isEqualTo(bytes("k0"));
+
+        finishCompaction();
+
+        assertThat(changes.next()).isTrue();
+        assertThat(changes.key()).isEqualTo(bytes("k1"));
+    }
 }

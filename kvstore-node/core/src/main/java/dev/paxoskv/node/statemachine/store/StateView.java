@@ -59,6 +59,11 @@ public interface StateView {
      */
     VersionCursor changes(long fromRevision, int fromSubRevision);
 
+    /** The same for a reader that passes each change once, and so should not displace what caches have for others. */
+    default VersionCursor scanChanges(long fromRevision, int fromSubRevision) {
+        return changes(fromRevision, fromSubRevision);
+    }
+
     /**
      * The number of changes of all keys after a revision, tombstones included. The same on all members.
      *

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.statemachine.store;
 
+import java.nio.ByteBuffer;
+
 /** A cursor over versions. It is before the first version until {@link #next()} returns true. Not thread-safe. */
 public interface VersionCursor {
 
@@ -42,6 +44,16 @@ public interface VersionCursor {
 
     /** The current version. */
     Version version();
+
+    /** The position of the current version among the changes of its revision. */
+    default int subRevision() {
+        return version().subRevision();
+    }
+
+    /** The current value as a slice of an array that never changes, which may save a copy. Do not modify the array. */
+    default ByteBuffer value() {
+        return ByteBuffer.wrap(version().value());
+    }
 
     /**
      * Whether compaction has removed this version, but has not freed its space yet. Only {@link StateView#changes} shows such
