@@ -7,8 +7,9 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
- * A large answer. The adapter asks for the next part when its client has read the last one, so only one part is in memory. The
- * answer keeps a state of the store until it is closed, or the scope of its request ends. Thread-safe.
+ * A large answer. The adapter asks for the next part when its client has read the last one, so only one part is in memory, or
+ * two with {@link ReadAhead}. The answer keeps a state of the store until it is closed, or the scope of its request ends.
+ * Thread-safe.
  *
  * @param <T> the type of a part
  */
@@ -17,6 +18,7 @@ public final class Parts<T> implements AutoCloseable {
     private final RequestContext request;
     private final Source<T> source;
     private final Runnable release;
+    private volatile Supplier<CompletableFuture<Optional<T>>> parts = this::readInTurn;
     private volatile boolean begun;
     private int readers;
     private boolean closed;
@@ -49,8 +51,20 @@ public final class Parts<T> implements AutoCloseable {
         request.scope().onEnd(this::close);
     }
 
+    /** Creates an answer that reads each part while the one before it is sent, and reserves these bytes for both. */
+    static <T> Parts<T> readingAhead(
+            Access access, RequestContext request, long bytes, Supplier<Optional<T>> source, Runnable release) {
+        Parts<T> answer = new Parts<>(access, request, _ -> source.get(), release);
+        answer.parts = new ReadAhead<>(retry -> request.reserveAnswer(bytes, retry), answer::readInTurn)::next;
+        return answer;
+    }
+
     /** Reads the next part on the threads for long reads; empty after the last one. One call at a time. */
     public CompletableFuture<Optional<T>> next() {
+        return parts.get();
+    }
+
+    private CompletableFuture<Optional<T>> readInTurn() {
         boolean admitted = begun;
         begun = true;
         return access.part(request, admitted ? ReadTurn.Kind.NEXT_PART : ReadTurn.Kind.FIRST_PART, this::read);

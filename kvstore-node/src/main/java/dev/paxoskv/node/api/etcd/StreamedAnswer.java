@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a large response to a client as fast as it reads. A client that reads nothing for a minute is disconnected, because
- * an open state uses disk space. The thread that has read a part sends it; all else runs on the event loop.
+ * an open state uses disk space. The thread that has read a part sends it, unless it has read ahead; all else
+ * runs on the event loop.
  *
  * @param <P> the type of a part
  * @param <T> its message type
