@@ -346,7 +346,7 @@ final class Snapshots implements SnapshotServer {
         public Frame read(FramePosition position) {
             use(of, sentBytes);
             Frame frame = of.frames.read(position);
-            sentBytes += frame.bytes().length;
+            sentBytes += frame.rope().size();
             use(of, sentBytes);
             return frame;
         }

@@ -8,6 +8,7 @@ import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.SnapshotService;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
@@ -35,7 +36,7 @@ public final class Maintenance {
     }
 
     /** A snapshot in the format of its file. The caller closes the bytes. */
-    public record Snapshot(ClusterId cluster, long revision, Parts<byte[]> bytes) {}
+    public record Snapshot(ClusterId cluster, long revision, Parts<Rope> bytes) {}
 
     /**
      * The hash of all keys at a revision.
@@ -112,10 +113,11 @@ public final class Maintenance {
             return new Snapshot(
                     handle.header().genesis().cluster(),
                     handle.header().revision(),
-                    new Parts<>(
+                    Parts.readingAhead(
                             access,
                             request.withoutClass(),
-                            Parts.Source.ofSize(CallMemory.LARGEST_PART, () -> Optional.ofNullable(stream.next())),
+                            CallMemory.LARGEST_PART,
+                            () -> Optional.ofNullable(stream.next()),
                             handle::close));
         });
     }

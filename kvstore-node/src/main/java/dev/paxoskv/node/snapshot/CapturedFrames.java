@@ -1,7 +1,6 @@
 package dev.paxoskv.node.snapshot;
 
 import dev.paxoskv.node.statemachine.CapturedState;
-import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.util.Arrays;
 
@@ -120,21 +119,21 @@ public final class CapturedFrames implements FrameSource {
     }
 
     private Frame changes(FramePosition position) {
-        VersionCursor cursor = state.view().changes(position.number(), position.subRevision());
+        VersionCursor cursor = state.view().scanChanges(position.number(), position.subRevision());
         FrameOutput entries = new FrameOutput();
         int count = 0;
         int skipped = 0;
         long skippedBytes = 0;
         while (cursor.next()) {
             if (entries.size() >= Frame.FULL_BYTES || skipped == MOST_SKIPPED || skippedBytes >= MOST_SKIPPED_BYTES) {
-                Version next = cursor.version();
-                return frame(position, position.thenChange(next.modRevision(), next.subRevision()), count, entries);
+                FramePosition next = position.thenChange(cursor.info().modRevision(), cursor.subRevision());
+                return frame(position, next, count, entries);
             }
             if (cursor.isCompacted()) {
                 skipped++;
                 skippedBytes += cursor.info().valueBytes();
             } else {
-                entries.putVersion(cursor.key(), cursor.version());
+                entries.putVersion(cursor.key(), cursor.info(), cursor.subRevision(), cursor.value());
                 count++;
             }
         }

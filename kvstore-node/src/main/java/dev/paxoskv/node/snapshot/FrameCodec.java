@@ -1,6 +1,9 @@
 package dev.paxoskv.node.snapshot;
 
+import dev.paxoskv.node.storage.LongChecksums;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -14,17 +17,20 @@ final class FrameCodec {
 
     private FrameCodec() {}
 
-    static byte[] wrap(long capture, long index, Section section, byte[] content, int length) {
+    static Rope wrap(long capture, long index, Section section, Rope content) {
+        int length = content.size();
         if (length > Frame.MAX_BYTES - ENVELOPE_BYTES) {
             throw new SnapshotException(
                     "an entry of " + length + " bytes exceeds the maximum size of a snapshot's frame");
         }
-        return ByteBuffer.allocate(ENVELOPE_BYTES + length)
+        List<ByteBuffer> slices = new ArrayList<>(1 + content.slices().size());
+        slices.add(ByteBuffer.allocate(ENVELOPE_BYTES)
                 .putInt(length)
                 .put(section.code())
-                .putInt(checksum(capture, index, section.code(), content, 0, length))
-                .put(content, 0, length)
-                .array();
+                .putInt(checksum(capture, index, section.code(), content))
+                .flip());
+        slices.addAll(content.slices());
+        return new Rope(slices);
     }
 
     /** Returns the length of the content for this envelope. */
@@ -42,14 +48,15 @@ final class FrameCodec {
             throw damaged(index, frame.length + " bytes, which does not match its length");
         }
         byte code = frame[Integer.BYTES];
-        int checksum = checksum(capture, index, code, frame, ENVELOPE_BYTES, frame.length - ENVELOPE_BYTES);
+        ByteBuffer content = ByteBuffer.wrap(frame, ENVELOPE_BYTES, frame.length - ENVELOPE_BYTES);
+        int checksum = checksum(capture, index, code, new Rope(List.of(content)));
         if (checksum != ByteBuffer.wrap(frame).getInt(CHECKSUM_AT)) {
             throw damaged(index, "a wrong checksum");
         }
         if (code != expected.code()) {
             throw damaged(index, "content of kind " + code + ", where " + expected.code() + " belongs");
         }
-        return ByteBuffer.wrap(frame, ENVELOPE_BYTES, frame.length - ENVELOPE_BYTES);
+        return content;
     }
 
     static SnapshotException damaged(long index, String how) {
@@ -57,15 +64,15 @@ final class FrameCodec {
                 "the snapshot is damaged: frame " + index + " has " + how + ". Take another snapshot, or another copy");
     }
 
-    private static int checksum(long capture, long index, byte code, byte[] content, int offset, int length) {
+    private static int checksum(long capture, long index, byte code, Rope content) {
         CRC32C crc = new CRC32C();
         crc.update(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + 1)
                 .putLong(capture)
                 .putLong(index)
-                .putInt(length)
+                .putInt(content.size())
                 .put(code)
                 .flip());
-        crc.update(content, offset, length);
+        content.slices().forEach(slice -> LongChecksums.update(crc, slice));
         return (int) crc.getValue();
     }
 }

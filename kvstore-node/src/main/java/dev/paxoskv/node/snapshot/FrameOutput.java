@@ -1,14 +1,27 @@
 package dev.paxoskv.node.snapshot;
 
 import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Collects the content of a frame. */
+/** Collects the content of a frame. It refers to long byte strings instead of copying them, so they must never change. */
 final class FrameOutput {
-    private static final int VERSION_BYTES = 4 * Long.BYTES + Integer.BYTES;
+    /** A shorter slice costs more than its copy, and may keep a block of many times its size in memory. */
+    static final int LEAST_SHARED_BYTES = 2 << 10;
 
-    private byte[] bytes = new byte[8 << 10];
+    private static final int LARGEST_CHUNK_BYTES = 32 << 10;
+    private static final int VERSION_BYTES = 4 * Long.BYTES + 2 * Integer.BYTES;
+
+    private final List<ByteBuffer> slices = new ArrayList<>();
+
+    /** Takes all that is copied. */
+    private ByteBuffer chunk = ByteBuffer.allocate(LEAST_SHARED_BYTES);
+
+    /** The bytes of the chunk before this offset are in slices. */
+    private int sliced;
+
     private int size;
 
     FrameOutput putLong(long value) {
@@ -27,39 +40,64 @@ final class FrameOutput {
 
     /** Writes bytes without their length. */
     FrameOutput putBytes(byte[] value, int offset, int length) {
-        room(length).put(value, offset, length);
+        if (length < LEAST_SHARED_BYTES) {
+            room(length).put(value, offset, length);
+        } else {
+            endSlice();
+            slices.add(ByteBuffer.wrap(value, offset, length));
+            size = Math.addExact(size, length);
+        }
         return this;
     }
 
     FrameOutput putVersion(byte[] key, Version version) {
+        return putVersion(key, version.info(), version.subRevision(), ByteBuffer.wrap(version.value()));
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // with its offset
+    FrameOutput putVersion(byte[] key, VersionInfo version, int subRevision, ByteBuffer value) {
         putBytes(key);
         room(VERSION_BYTES)
                 .putLong(version.modRevision())
-                .putInt(version.subRevision())
+                .putInt(subRevision)
                 .putLong(version.createRevision())
                 .putLong(version.version())
-                .putLong(version.lease());
-        return putBytes(version.value());
+                .putLong(version.lease())
+                .putInt(value.remaining());
+        return putBytes(value.array(), value.arrayOffset() + value.position(), value.remaining());
     }
 
     FrameOutput putAll(FrameOutput other) {
-        return putBytes(other.bytes, 0, other.size);
+        endSlice();
+        other.endSlice();
+        slices.addAll(other.slices);
+        size = Math.addExact(size, other.size);
+        return this;
     }
 
     int size() {
         return size;
     }
 
-    byte[] wrap(long capture, FramePosition position) {
-        return FrameCodec.wrap(capture, position.index(), position.section(), bytes, size);
+    Rope wrap(long capture, FramePosition position) {
+        endSlice();
+        return FrameCodec.wrap(capture, position.index(), position.section(), new Rope(slices));
     }
 
     private ByteBuffer room(int more) {
-        if (bytes.length - size < more) {
-            bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, more), Math.multiplyExact(2, bytes.length)));
+        if (chunk.remaining() < more) {
+            endSlice();
+            chunk = ByteBuffer.allocate(Math.min(2 * chunk.capacity(), LARGEST_CHUNK_BYTES));
+            sliced = 0;
         }
-        ByteBuffer room = ByteBuffer.wrap(bytes, size, more);
-        size += more;
-        return room;
+        size = Math.addExact(size, more);
+        return chunk;
+    }
+
+    private void endSlice() {
+        if (chunk.position() > sliced) {
+            slices.add(chunk.slice(sliced, chunk.position() - sliced));
+            sliced = chunk.position();
+        }
     }
 }

@@ -29,21 +29,21 @@ public final class SnapshotStream {
     }
 
     /** Returns the next part, at most {@link Frame#MAX_BYTES}; null at the end. */
-    public byte @Nullable [] next() {
+    public @Nullable Rope next() {
         if (ended) {
             return null;
         }
-        byte[] part;
+        Rope part;
         if (position.isEnd()) {
-            part = tail();
+            part = Rope.of(tail());
             ended = true;
         } else {
             Frame frame = source.read(position);
-            part = frame.bytes();
-            digest.update(part);
+            part = frame.rope();
+            part.slices().forEach(slice -> digest.update(slice.duplicate()));
             position = frame.next();
         }
-        bytes += part.length;
+        bytes += part.size();
         return part;
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.SnapshotServer;
@@ -157,9 +158,10 @@ final class SnapshotStreams {
                         return;
                     }
                     Frame frame = source.read(position);
-                    replies.onNext(SnapshotFrame.newBuilder()
-                            .setFrame(UnsafeByteOperations.unsafeWrap(frame.bytes()))
-                            .build());
+                    ByteString bytes = ByteString.copyFrom(frame.rope().slices().stream()
+                            .map(UnsafeByteOperations::unsafeWrap)
+                            .toList());
+                    replies.onNext(SnapshotFrame.newBuilder().setFrame(bytes).build());
                     position = frame.next();
                     if (position.isEnd()) {
                         replies.onCompleted();

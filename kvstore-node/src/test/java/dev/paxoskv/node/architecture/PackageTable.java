@@ -32,7 +32,7 @@ final class PackageTable {
             entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory", "packed")),
             entry("storage.mvstore", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory")),
             entry("storage.memory", Set.of("paxos.model", "paxos", "statemachine", "storage")),
-            entry("snapshot", Set.of("paxos.model", "statemachine", "feature")),
+            entry("snapshot", Set.of("paxos.model", "statemachine", "feature", "storage")),
             entry("snapshot.etcd", Set.of("statemachine", "snapshot")),
             // offline, without a node: turns the data of a directory into a new cluster
             entry(

@@ -16,6 +16,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.FrameSource;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.CapturedState;
@@ -185,8 +186,8 @@ public final class ArchivedCluster implements ArchiveSource {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (FrameSource frames = new CapturedFrames(state, header)) {
             SnapshotStream stream = new SnapshotStream(frames);
-            for (byte[] part = stream.next(); part != null; part = stream.next()) {
-                file.writeBytes(part);
+            for (Rope part = stream.next(); part != null; part = stream.next()) {
+                file.writeBytes(part.toArray());
             }
         }
         return new ByteArrayInputStream(file.toByteArray());

@@ -2,6 +2,7 @@ package dev.paxoskv.node.recovery;
 
 import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.FrameSource;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.CapturedState;
@@ -38,8 +39,8 @@ final class Backup implements AutoCloseable {
     private static byte[] file(FrameSource source) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         SnapshotStream stream = new SnapshotStream(source);
-        for (byte[] part = stream.next(); part != null; part = stream.next()) {
-            file.writeBytes(part);
+        for (Rope part = stream.next(); part != null; part = stream.next()) {
+            file.writeBytes(part.toArray());
         }
         return file.toByteArray();
     }

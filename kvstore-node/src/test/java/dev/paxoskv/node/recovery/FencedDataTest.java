@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
@@ -60,8 +61,8 @@ class FencedDataTest {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (var snapshot = store.snapshot(SnapshotFormat.NEWEST).join()) {
             SnapshotStream stream = new SnapshotStream(snapshot);
-            for (byte[] part = stream.next(); part != null; part = stream.next()) {
-                file.writeBytes(part);
+            for (Rope part = stream.next(); part != null; part = stream.next()) {
+                file.writeBytes(part.toArray());
             }
         }
         return file.toByteArray();

@@ -3,6 +3,7 @@ package dev.paxoskv.node.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.snapshot.SnapshotStream;
@@ -54,8 +55,8 @@ class MissingFilesTest {
         try (SnapshotHandle handle = node.snapshot().join()) {
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             SnapshotStream stream = new SnapshotStream(handle);
-            for (byte[] part = stream.next(); part != null; part = stream.next()) {
-                file.write(part);
+            for (Rope part = stream.next(); part != null; part = stream.next()) {
+                file.write(part.toArray());
             }
             return SnapshotFile.read(new ByteArrayInputStream(file.toByteArray()), SnapshotSink.NONE)
                     .header()

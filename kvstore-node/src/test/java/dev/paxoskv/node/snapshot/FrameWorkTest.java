@@ -9,14 +9,18 @@ import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
 import dev.paxoskv.node.storage.versions.BlockSizes;
 import dev.paxoskv.node.storage.versions.HeapStateFile;
 import dev.paxoskv.node.storage.versions.VersionStore;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -36,6 +40,7 @@ class FrameWorkTest {
     private long slot;
 
     private static final class CountingFile extends HeapStateFile {
+        private final Set<byte[]> blocks = Collections.newSetFromMap(new IdentityHashMap<>());
         private int reads;
         private Runnable beforeRead = () -> {};
 
@@ -43,7 +48,11 @@ class FrameWorkTest {
         public byte @Nullable [] get(long block) {
             beforeRead.run();
             reads++;
-            return super.get(block);
+            byte[] content = super.get(block);
+            if (content != null) {
+                blocks.add(content);
+            }
+            return content;
         }
     }
 
@@ -143,6 +152,83 @@ class FrameWorkTest {
 
         int searches = 4 * frames.size();
         assertThat(frames.stream().mapToLong(Work::reads).sum()).isLessThan(file.size() + searches);
+    }
+
+    @Test
+    void changesReadNoBlockAgainBeforeAGap() {
+        putInRandomOrder(0);
+        for (int i = 0; i < 400; i++) {
+            apply(Operation.Put.of(key(i / 2), new byte[6_000]));
+        }
+        machine.finishSlot(slot);
+        apply(new Operation.Compact(machine.view().revision()));
+        machine.finishSlot(slot);
+        store.save();
+        nanos += Duration.ofMinutes(1).toNanos(); // older views expire
+        while (machine.compactStep(5_000)) {
+            store.save();
+        }
+
+        List<Work> frames = transfer(SnapshotFormat.BY_REVISION);
+
+        assertThat(machine.view().historySize()).isZero();
+        assertThat(frames.stream().mapToLong(Work::reads).sum()).isLessThan(file.size() + 4L * frames.size());
+    }
+
+    @Test
+    @SuppressWarnings("ByteBufferBackingArray") // compares the arrays themselves
+    void framesCopyOnlyShortValuesAndNeedNoLargeArray() {
+        putInRandomOrder(5_000);
+        Random random = new Random(1);
+        for (int i = 0; i < 400; i++) {
+            byte[] value = new byte[FrameOutput.LEAST_SHARED_BYTES - i % 2];
+            random.nextBytes(value);
+            apply(Operation.Put.of(key(i), value));
+        }
+        IntStream.range(0, 256).forEach(this::put); // ends the last block of long values
+
+        List<ByteBuffer> slices = new ArrayList<>();
+        try (CapturedFrames source = framesOf(capture(), SnapshotFormat.BY_REVISION)) {
+            SnapshotStream stream = new SnapshotStream(source);
+            for (Rope part = stream.next(); part != null; part = stream.next()) {
+                slices.addAll(part.slices());
+            }
+        }
+
+        assertThat(slices)
+                .allMatch(slice -> slice.array().length <= 32 << 10)
+                .filteredOn(slice -> file.blocks.contains(slice.array()))
+                .hasSize(200)
+                .allMatch(slice -> slice.remaining() == FrameOutput.LEAST_SHARED_BYTES);
+        put(0);
+        transfer(SnapshotFormat.BY_REVISION);
+    }
+
+    @Test
+    void changesUseTheCacheButDoNotFillIt() {
+        CountingFile disk = new CountingFile();
+        StateMachine cached = new StateMachine(
+                new VersionStore(disk, disk.heads(), 16 << 20, BlockSizes.DEFAULT, () -> 0), Limits.DEFAULT);
+        cached.apply(SESSION, 0, 0, new Operation.OpenSession(1, 1));
+        for (int i = 1; i <= 200; i++) {
+            cached.apply(SESSION, i, i, Operation.Put.of(key(i), new byte[6_000]));
+        }
+        cached.finishSlot(1);
+        CapturedState state = cached.capture();
+        try (CapturedFrames source = framesOf(state, SnapshotFormat.BY_REVISION)) {
+            byte[] fromDisk = Snapshots.file(source);
+
+            disk.reads = 0;
+            VersionCursor watcher = state.view().changes(0, 0);
+            while (watcher.next()) {
+                assertThat(watcher.valueBytes()).isEqualTo(6_000);
+            }
+            assertThat(disk.reads).isEqualTo(disk.size());
+
+            disk.reads = 0;
+            assertThat(Snapshots.file(source)).isEqualTo(fromDisk);
+            assertThat(disk.reads).isZero();
+        }
     }
 
     /** Takes a snapshot at each stage of a compaction that leaves gaps in revisions of several frames. */

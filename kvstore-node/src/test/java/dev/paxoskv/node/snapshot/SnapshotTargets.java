@@ -52,7 +52,8 @@ public final class SnapshotTargets {
             byte[] content = new byte[length];
             in.get(content);
             reader.accept(FrameCodec.wrap(
-                    index == 0 ? 0 : capture, index, reader.position().section(), content, length));
+                            index == 0 ? 0 : capture, index, reader.position().section(), Rope.of(content))
+                    .toArray());
         }
     }
 }

@@ -10,8 +10,8 @@ final class Snapshots {
     static byte[] file(FrameSource source) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         SnapshotStream stream = new SnapshotStream(source);
-        for (byte[] part = stream.next(); part != null; part = stream.next()) {
-            file.writeBytes(part);
+        for (Rope part = stream.next(); part != null; part = stream.next()) {
+            file.writeBytes(part.toArray());
         }
         return file.toByteArray();
     }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.etcd;
 
 import static dev.paxoskv.node.api.etcd.EtcdErrors.invalid;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
@@ -36,6 +37,7 @@ import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.Members;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.members.MemberChanges;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -231,15 +233,21 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 context -> maintenance.snapshot(context, SnapshotFormat.NEWEST).thenApply(this::messages));
     }
 
-    private StreamedAnswer.Source<byte[], SnapshotResponse> messages(Maintenance.Snapshot snapshot) {
+    private StreamedAnswer.Source<Rope, SnapshotResponse> messages(Maintenance.Snapshot snapshot) {
         ResponseHeader header = headers.at(snapshot.revision());
         return new StreamedAnswer.Source<>(
                 snapshot.bytes(),
                 part -> SnapshotResponse.newBuilder()
                         .setHeader(header)
-                        .setBlob(UnsafeByteOperations.unsafeWrap(part))
+                        .setBlob(blob(part))
                         .setVersion(EtcdProbe.API_VERSION)
                         .build());
+    }
+
+    /** Despite its name, {@code copyFrom} only links byte strings. */
+    private static ByteString blob(Rope part) {
+        return ByteString.copyFrom(
+                part.slices().stream().map(UnsafeByteOperations::unsafeWrap).toList());
     }
 
     /** Returns the hash of this node's state, without contacting other nodes. */

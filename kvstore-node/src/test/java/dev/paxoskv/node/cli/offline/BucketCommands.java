@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.replica.SnapshotHandle;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import java.io.ByteArrayOutputStream;
@@ -32,8 +33,8 @@ final class BucketCommands {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (SnapshotHandle handle = store.snapshot().join()) {
             SnapshotStream stream = new SnapshotStream(handle);
-            for (byte[] part = stream.next(); part != null; part = stream.next()) {
-                file.writeBytes(part);
+            for (Rope part = stream.next(); part != null; part = stream.next()) {
+                file.writeBytes(part.toArray());
             }
         }
         return file.toByteArray();

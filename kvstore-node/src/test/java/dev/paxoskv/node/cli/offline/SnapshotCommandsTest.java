@@ -14,6 +14,7 @@ import dev.paxoskv.node.paxos.formation.JournalMark;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.replica.SnapshotHandle;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -62,8 +63,8 @@ class SnapshotCommandsTest {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (SnapshotHandle handle = store.snapshot().join()) {
             SnapshotStream stream = new SnapshotStream(handle);
-            for (byte[] part = stream.next(); part != null; part = stream.next()) {
-                file.writeBytes(part);
+            for (Rope part = stream.next(); part != null; part = stream.next()) {
+                file.writeBytes(part.toArray());
             }
         }
         return file.toByteArray();

@@ -8,6 +8,7 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.replica.SnapshotHandle;
 import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.FrameSource;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotStream;
@@ -98,8 +99,8 @@ public final class Exports {
     private static byte[] bytes(FrameSource source) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         SnapshotStream stream = new SnapshotStream(source);
-        for (byte[] part = stream.next(); part != null; part = stream.next()) {
-            file.writeBytes(part);
+        for (Rope part = stream.next(); part != null; part = stream.next()) {
+            file.writeBytes(part.toArray());
         }
         return file.toByteArray();
     }

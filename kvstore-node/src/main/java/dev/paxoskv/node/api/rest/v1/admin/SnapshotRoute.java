@@ -4,11 +4,14 @@ import dev.paxoskv.node.api.rest.request.ChunkedAnswer;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import jakarta.ws.rs.core.MediaType;
+import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 
 /** {@code GET /api/v1/admin/snapshot}: the whole store in the format of snapshot files. A raw route, because it is a stream. */
@@ -24,7 +27,7 @@ public record SnapshotRoute(Services services) {
     }
 
     /** A client that reads nothing for a minute is disconnected, because an open snapshot uses disk space. */
-    private static final class Download extends ChunkedAnswer<byte[]> {
+    private static final class Download extends ChunkedAnswer<Rope> {
         private final HttpServerResponse response;
         private final Maintenance.Snapshot snapshot;
 
@@ -35,17 +38,18 @@ public record SnapshotRoute(Services services) {
         }
 
         @Override
-        protected Buffer encode(byte[] part) {
+        @SuppressWarnings("deprecation") // Vert.x 4 has no other way to send bytes without a copy
+        protected Buffer encode(Rope part) {
             if (!response.headWritten()) { // not earlier: an error is no file
                 String name = "paxoskv-" + snapshot.cluster() + "-" + snapshot.revision() + ".snapshot";
                 response.putHeader(HttpHeaderNames.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
                         .putHeader("X-KV-Revision", Long.toString(snapshot.revision()));
             }
-            return Buffer.buffer(part);
+            return Buffer.buffer(Unpooled.wrappedBuffer(part.slices().toArray(ByteBuffer[]::new)));
         }
 
         @Override
-        protected boolean isLast(byte[] part) {
+        protected boolean isLast(Rope part) {
             return false;
         }
 
