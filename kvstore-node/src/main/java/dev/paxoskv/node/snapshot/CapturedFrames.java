@@ -3,10 +3,12 @@ package dev.paxoskv.node.snapshot;
 import dev.paxoskv.node.statemachine.CapturedState;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The frames of a captured state. Each frame is created when it is requested, with its own cursor, so no state is kept
- * between two reads. Reading 256 KiB costs far more than opening a cursor.
+ * The frames of a captured state. Each frame is created when it is requested, and depends only on its position.
  *
  * <p>The work for a frame is limited, not only its size, because a receiver gives up on a silent sender. So a frame can be
  * empty.
@@ -23,6 +25,12 @@ public final class CapturedFrames implements FrameSource {
 
     /** A receiver that resumes sends a position back, in a first message that should be small. */
     private static final int AUTHOR_BYTES = 8 << 10;
+
+    /** The number of readers that can share a capture without losing their cursors. Each keeps a block in memory. */
+    static final int MOST_CURSORS = 4;
+
+    /** The cursors that are on the first change of a frame. A new one would read two or more blocks again. */
+    private final SequencedMap<FramePosition, VersionCursor> cursors = new LinkedHashMap<>();
 
     private final CapturedState state;
     private final SnapshotHeader header;
@@ -119,14 +127,17 @@ public final class CapturedFrames implements FrameSource {
     }
 
     private Frame changes(FramePosition position) {
-        VersionCursor cursor = state.view().scanChanges(position.number(), position.subRevision());
+        VersionCursor kept = takeCursor(position);
+        VersionCursor cursor =
+                kept != null ? kept : state.view().scanChanges(position.number(), position.subRevision());
         FrameOutput entries = new FrameOutput();
         int count = 0;
         int skipped = 0;
         long skippedBytes = 0;
-        while (cursor.next()) {
+        for (boolean more = kept != null || cursor.next(); more; more = cursor.next()) {
             if (entries.size() >= Frame.FULL_BYTES || skipped == MOST_SKIPPED || skippedBytes >= MOST_SKIPPED_BYTES) {
                 FramePosition next = position.thenChange(cursor.info().modRevision(), cursor.subRevision());
+                keepCursor(next, cursor);
                 return frame(position, next, count, entries);
             }
             if (cursor.isCompacted()) {
@@ -138,6 +149,17 @@ public final class CapturedFrames implements FrameSource {
             }
         }
         return frame(position, position.thenNextSection(header.format()), count, entries);
+    }
+
+    private synchronized @Nullable VersionCursor takeCursor(FramePosition position) {
+        return cursors.remove(position);
+    }
+
+    private synchronized void keepCursor(FramePosition position, VersionCursor cursor) {
+        cursors.put(position, cursor);
+        if (cursors.size() > MOST_CURSORS) {
+            cursors.pollFirstEntry();
+        }
     }
 
     private static boolean isFull(int count, FrameOutput entries) {
@@ -195,6 +217,7 @@ public final class CapturedFrames implements FrameSource {
 
     private void releaseIfUnused() {
         if (closed && readers == 0) {
+            cursors.clear();
             state.close();
         }
     }

@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how many blocks a frame reads in a store without a cache, and that closing a snapshot waits for no read. */
 @Tag("ci")
@@ -150,8 +152,7 @@ class FrameWorkTest {
 
         List<Work> frames = transfer(SnapshotFormat.BY_REVISION);
 
-        int searches = 4 * frames.size();
-        assertThat(frames.stream().mapToLong(Work::reads).sum()).isLessThan(file.size() + searches);
+        assertThat(frames.stream().mapToLong(Work::reads).sum()).isEqualTo(file.size());
     }
 
     @Test
@@ -172,7 +173,7 @@ class FrameWorkTest {
         List<Work> frames = transfer(SnapshotFormat.BY_REVISION);
 
         assertThat(machine.view().historySize()).isZero();
-        assertThat(frames.stream().mapToLong(Work::reads).sum()).isLessThan(file.size() + 4L * frames.size());
+        assertThat(frames.stream().mapToLong(Work::reads).sum()).isEqualTo(file.size());
     }
 
     @Test
@@ -202,6 +203,31 @@ class FrameWorkTest {
                 .allMatch(slice -> slice.remaining() == FrameOutput.LEAST_SHARED_BYTES);
         put(0);
         transfer(SnapshotFormat.BY_REVISION);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {CapturedFrames.MOST_CURSORS, CapturedFrames.MOST_CURSORS + 1})
+    void aFewReadersKeepTheirCursors(int readers) {
+        putInRandomOrder(0);
+        for (int i = 0; i <= 2 * readers; i++) {
+            apply(Operation.Put.of(key(i), new byte[Frame.FULL_BYTES]));
+        }
+        try (CapturedFrames source = framesOf(capture(), SnapshotFormat.BY_REVISION)) {
+            List<Frame> frames = new ArrayList<>(List.of(source.read(FramePosition.START)));
+            while (!frames.getLast().next().isEnd()) {
+                frames.add(source.read(frames.getLast().next()));
+            }
+            for (int at = 0; at < 2 * readers; at += 2) {
+                assertThat(source.read(frames.get(at).next()).bytes())
+                        .isEqualTo(frames.get(at + 1).bytes());
+            }
+            file.reads = 0;
+
+            assertThat(source.read(frames.get(1).next()).bytes())
+                    .isEqualTo(frames.get(2).bytes());
+
+            assertThat(file.reads).isEqualTo(readers > CapturedFrames.MOST_CURSORS ? 3 : 1);
+        }
     }
 
     @Test

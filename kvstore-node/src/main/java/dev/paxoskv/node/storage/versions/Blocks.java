@@ -200,11 +200,6 @@ final class Blocks {
 
     /** The last change of all revisions up to the given one, or 0 if there is none. */
     long lastChange(long revision) {
-        return lastChange(revision, true);
-    }
-
-    /** The same, with the choice whether the block that it reads enters the cache. */
-    long lastChange(long revision, boolean caches) {
         while (true) {
             int movesBefore = moves;
             long last = open.lastChange(revision);
@@ -213,7 +208,7 @@ final class Blocks {
             }
             BlockDirectory searched = directory;
             int block = searched.indexOfRevision(revision);
-            byte[] content = block < 0 ? null : content(searched.get(block), caches);
+            byte[] content = block < 0 ? null : content(searched.get(block), true);
             if (!movedSince(movesBefore)) {
                 if (block < 0) {
                     return 0;

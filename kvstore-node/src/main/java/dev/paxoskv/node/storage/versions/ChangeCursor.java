@@ -28,7 +28,7 @@ final class ChangeCursor implements VersionCursor {
         this.index = index;
         this.lastChange = lastChange;
         this.caches = caches;
-        nextChange = blocks.lastChange(fromRevision - 1, caches) + 1;
+        nextChange = blocks.lastChange(fromRevision - 1) + 1;
         if (fromSubRevision > 0) {
             skip(fromSubRevision, Math.min(lastChange, blocks.lastChange(fromRevision)) + 1);
         }
