@@ -16,11 +16,17 @@ public final class CallAttributes {
     /** The stream of a call that does not start while its headers are read. */
     public static final Attributes.Key<Integer> STREAM = Attributes.Key.create("stream");
 
+    /** Marks the connections that gRPC has accepted itself, unlike those of the gateway and the HTTP port. */
+    public static final Attributes.Key<Boolean> OWN_TRANSPORT = Attributes.Key.create("own-transport");
+
     private CallAttributes() {}
 
     /** Adds a new connection to the attributes of its calls. */
     public static Attributes addTo(Attributes attributes, Channel channel) {
-        return attributes.toBuilder().set(KEY, ClientConnection.of(channel)).build();
+        return attributes.toBuilder()
+                .set(KEY, ClientConnection.of(channel))
+                .set(OWN_TRANSPORT, true)
+                .build();
     }
 
     /** The attributes of a new connection that gRPC has not accepted itself. */
@@ -30,7 +36,7 @@ public final class CallAttributes {
         if (session != null) {
             known.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
         }
-        return addTo(known.build(), channel);
+        return known.set(KEY, ClientConnection.of(channel)).build();
     }
 
     /** The address of a client, for the audit log. */

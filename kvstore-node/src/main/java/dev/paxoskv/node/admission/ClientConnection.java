@@ -209,7 +209,8 @@ public final class ClientConnection {
         return http2() != null;
     }
 
-    @Nullable ChannelHandlerContext http2() {
+    /** The context of its handler for HTTP/2; null if it has none, or is closed. */
+    public @Nullable ChannelHandlerContext http2() {
         return channel.pipeline().context(Http2ConnectionHandler.class);
     }
 

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.network;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
@@ -48,6 +49,20 @@ public final class Sockets {
                 .config()
                 .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
                 .maxMessagesPerRead(READS_IN_TURN);
+    }
+
+    /**
+     * Lets the kernel queue only this much beyond what is in flight, if it has the option. By default, a small message can wait behind
+     * megabytes of a large one.
+     */
+    public static void limitUnsent(Channel connection, long bytes) {
+        try {
+            if (connection instanceof EpollSocketChannel socket) {
+                socket.config().setTcpNotSentLowAt(bytes);
+            }
+        } catch (ChannelException unsupportedOrClosed) {
+            // the connection works without it
+        }
     }
 
     /** The type of an outgoing connection. */

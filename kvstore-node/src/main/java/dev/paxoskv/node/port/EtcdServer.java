@@ -22,6 +22,7 @@ import dev.paxoskv.node.port.grpc.Dismissal;
 import dev.paxoskv.node.port.grpc.GrpcGate;
 import dev.paxoskv.node.port.grpc.LeaderRequirement;
 import dev.paxoskv.node.port.grpc.MalformedMessages;
+import dev.paxoskv.node.port.grpc.PiecewiseCall;
 import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.service.Services;
@@ -313,7 +314,7 @@ public final class EtcdServer {
                     .workerEventLoopGroup(workers)
                     .maxInboundMessageSize(its.services.largestRequest().messageBytes())
                     .addStreamTracerFactory(served.tracers())
-                    .addServices(grpc)
+                    .addServices(grpc.stream().map(PiecewiseCall::enableIn).toList())
                     .build();
             return new ClientPort(listener, server);
         }

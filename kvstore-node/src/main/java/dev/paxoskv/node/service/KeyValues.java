@@ -6,6 +6,7 @@ import dev.paxoskv.node.browse.Search;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.Author;
+import dev.paxoskv.node.statemachine.RangeTail;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Compare;
@@ -28,6 +29,7 @@ import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.ToIntBiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes keys, for all protocols. An encoder runs on the thread that reads, because an answer can be large. Folders
@@ -174,6 +178,34 @@ public final class KeyValues {
                 consistency,
                 view -> encoder.apply(
                         StoreException.unlessFailed(Meter.sent(request, view.range(range)), RangeReply.class)));
+    }
+
+    /** The encoded reply of a range, and its further entries if it is large. */
+    public record SplitRange<T>(T head, @Nullable RangeRest rest) {}
+
+    /**
+     * Like {@link #range}, but leaves most of a large range for later if the request {@linkplain RequestContext#allowPieces allows}
+     * that.
+     *
+     * @param encodedSize returns the size of an entry in the answer
+     */
+    public <T> CompletableFuture<SplitRange<T>> splitRange(
+            RequestContext request,
+            Range range,
+            Consistency consistency,
+            Function<RangeReply, T> encoder,
+            ToIntBiFunction<byte[], VersionInfo> encodedSize) {
+        if (isSmall(range) || !request.takesPieces()) {
+            return range(request, range, consistency, reply -> new SplitRange<>(encoder.apply(reply), null));
+        }
+        return read(request, range, consistency, view -> {
+            try (ReadView.Hold _ = view.hold()) {
+                RangeTail tail = new RangeTail(encodedSize);
+                T head = encoder.apply(
+                        StoreException.unlessFailed(Meter.sent(request, view.range(range, tail)), RangeReply.class));
+                return new SplitRange<>(head, tail.entries() == 0 ? null : new RangeRest(access, request, view, tail));
+            }
+        });
     }
 
     /** Executes a transaction. Outside a session, one that only reads skips the log, and is encoded like a {@link #range}. */

@@ -20,6 +20,7 @@ public final class RangePage {
     private byte[] next;
     private long left;
     private boolean more = true;
+    private boolean scans;
 
     RangePage(RequestContext request, ReadView view, Range range) {
         this.request = request;
@@ -29,12 +30,17 @@ public final class RangePage {
         left = range.limit() > 0 ? range.limit() : Long.MAX_VALUE;
     }
 
-    /** Returns a page that continues at the same key, and does not move this one. */
-    RangePage copy() {
+    /**
+     * Returns a page that continues at the same key, and does not move this one.
+     *
+     * @param isLong whether the range has turned out to be too long for the cache
+     */
+    RangePage copy(boolean isLong) {
         RangePage copy = new RangePage(request, view, range);
         copy.next = next;
         copy.left = left;
         copy.more = more;
+        copy.scans = isLong;
         return copy;
     }
 
@@ -65,7 +71,7 @@ public final class RangePage {
         Range some = range.keysOnly()
                 ? rest().withLimit(Math.min(keys, KEYS_AT_ONCE)).withKeysOnly()
                 : rest().withLimit(Math.min(keys, ENTRIES_AT_ONCE));
-        RangeReply reply = StoreException.unlessFailed(view.page(some), RangeReply.class);
+        RangeReply reply = StoreException.unlessFailed(scans ? view.scanPage(some) : view.page(some), RangeReply.class);
         int kept = 0;
         for (long bytes = 0; kept < reply.kvs().size() && bytes < enoughBytes; kept++) {
             KeyValue entry = Meter.sent(request, reply.kvs().get(kept));

@@ -41,7 +41,7 @@ final class RangeParts {
             over = true;
             return Optional.of(new RangePart(StoreException.unlessFailed(view.range(range), RangeReply.class), true));
         }
-        RangePage rest = page.copy();
+        RangePage rest = page.copy(sent > 0);
         List<KeyValue> entries = new ArrayList<>();
         if (!reserve.test(read(rest, entries))) {
             return Optional.empty();
@@ -54,6 +54,9 @@ final class RangeParts {
     /** Returns the size of the part. Whether an answer is sorted must not depend on the free memory. */
     private long read(RangePage from, List<KeyValue> entries) {
         long enough = maySort() ? CallMemory.LARGEST_PART : request.partBytes();
+        if (sent > 0) {
+            enough = Math.min(enough, RangeRest.PIECE_BYTES);
+        }
         long bytes = 0;
         while (from.hasNext() && bytes < enough) {
             long keysThatFit = bytes == 0 ? 1 : Math.ceilDiv((enough - bytes) * entries.size(), bytes);

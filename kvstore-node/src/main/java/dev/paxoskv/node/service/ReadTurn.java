@@ -6,6 +6,7 @@ import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -36,7 +37,9 @@ final class ReadTurn<T> extends Turn implements Runnable {
         KEYS,
         FIRST_PART,
         /** Is never rejected, because its answer has begun. */
-        NEXT_PART
+        NEXT_PART,
+        /** The same for a {@link RangeRest}. It holds room, so it must not wait for the limits of its class. */
+        PIECE
     }
 
     /**
@@ -56,7 +59,7 @@ final class ReadTurn<T> extends Turn implements Runnable {
                 turns,
                 kind == Kind.KEY ? Work.READS : Work.LISTS,
                 request,
-                turns.classOf(request, request.classKey()),
+                classOf(turns, request, kind),
                 Cost.of(0, keys.orElse(0)));
         this.kind = kind;
         this.thread = thread;
@@ -78,6 +81,11 @@ final class ReadTurn<T> extends Turn implements Runnable {
         isHeld = true;
     }
 
+    private static @Nullable RequestClass classOf(Turns turns, RequestContext request, Kind kind) {
+        RequestClass rule = turns.classOf(request, request.classKey());
+        return kind == Kind.PIECE && isLimited(rule) ? null : rule;
+    }
+
     CompletableFuture<T> take() {
         turns.take(this);
         if (!isRequest() && ticket != null) {
@@ -88,7 +96,11 @@ final class ReadTurn<T> extends Turn implements Runnable {
     }
 
     private boolean isPart() {
-        return kind == Kind.FIRST_PART || kind == Kind.NEXT_PART;
+        return kind == Kind.FIRST_PART || continues();
+    }
+
+    private boolean continues() {
+        return kind == Kind.NEXT_PART || kind == Kind.PIECE;
     }
 
     @Override
@@ -107,22 +119,31 @@ final class ReadTurn<T> extends Turn implements Runnable {
         long before = request.sentBytes();
         long begun = isTimed ? System.nanoTime() : 0;
         long bytes = 0;
+        long unread = 0;
         try {
             request.requireClient();
             Runnable unsent = request.markSent();
             LongPredicate reserve = size -> reserve(size, unsent);
             T result = read.apply(reserve);
             bytes = Math.max(0, request.sentBytes() - before);
+            RangeRest rest = result instanceof KeyValues.SplitRange<?> split ? split.rest() : null;
+            unread = rest == null ? 0 : rest.bytes(); // its pieces pay for their own work
+
             if (isPart()
                     ? !awaitsRoom
                     : reserve.test(result instanceof byte[] encoded ? encoded.length : request.answerBytes())) {
                 answer.complete(result);
+            } else if (rest != null) {
+                rest.close();
             }
         } catch (RuntimeException | Error failure) {
             answer.completeExceptionally(
                     failure instanceof CompletionException ? failure : new CompletionException(failure));
         } finally {
-            turns.end(this, Math.max(bytes, isTimed ? (System.nanoTime() - begun) / Cost.NANOS_PER_BYTE : 0), bytes);
+            turns.end(
+                    this,
+                    Math.max(bytes - unread, isTimed ? (System.nanoTime() - begun) / Cost.NANOS_PER_BYTE : 0),
+                    bytes);
         }
     }
 
@@ -139,7 +160,7 @@ final class ReadTurn<T> extends Turn implements Runnable {
 
     @Override
     @Nullable CompletableFuture<?> answer() {
-        return hasRoom || kind == Kind.NEXT_PART ? null : answer;
+        return hasRoom || continues() ? null : answer;
     }
 
     @Override

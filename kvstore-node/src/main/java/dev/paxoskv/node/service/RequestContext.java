@@ -54,6 +54,7 @@ public final class RequestContext {
     private @Nullable Operation operation;
     private byte @Nullable [] subject = Cost.firstKey(null);
     private boolean write;
+    private boolean takesPieces;
     private long sentBytes;
     private long sentEntries;
     private long waitedNanos;
@@ -95,6 +96,15 @@ public final class RequestContext {
     public RequestContext within(Scope call) {
         scope = call;
         return this;
+    }
+
+    /** Says that the transport of a call with a scope can send a message while it is being made. */
+    public void allowPieces() {
+        takesPieces = true;
+    }
+
+    boolean takesPieces() {
+        return takesPieces;
     }
 
     /** The scope of the call. If it has none, the caller must close what the services return. */
@@ -242,8 +252,12 @@ public final class RequestContext {
 
     /** Counts keys and values of the answer. */
     void sent(long bytes) {
+        sent(bytes, 1);
+    }
+
+    void sent(long bytes, long entries) {
         sentBytes += bytes;
-        sentEntries++;
+        sentEntries += entries;
     }
 
     long sentBytes() {

@@ -10,6 +10,7 @@ import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
+import dev.paxoskv.node.statemachine.command.ReplySize;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.StateView;
@@ -31,10 +32,18 @@ final class RangeReader {
     /** The count of a reply if the reader did not need it and stopped at the limit. */
     private static final long UNCOUNTED = -1;
 
+    /** A reply has this size before further entries go to a tail, so that usual ranges pass the index only once. */
+    private static final int HEAD_BYTES = 512 << 10;
+
+    /** A tail is worth its steps from this multiple of the size of the reply on. */
+    private static final int LEAST_TAIL_FACTOR = 3;
+
     private final StateView view;
     private final long revision;
     private final long compactRevision;
     private final CommandBudget budget;
+    private @Nullable RangeTail tail;
+    private boolean scans;
 
     /**
      * Creates a reader of the current state of {@code view}.
@@ -47,6 +56,18 @@ final class RangeReader {
         this.revision = revision;
         this.compactRevision = compactRevision;
         this.budget = budget;
+    }
+
+    /** Leaves most entries of a large range to an empty tail, unless they are sorted or filtered. */
+    RangeReader withTail(RangeTail empty) {
+        tail = empty;
+        return this;
+    }
+
+    /** Reads values as a part of a long scan: see {@link VersionCursor#copyValue}. */
+    RangeReader scanning() {
+        scans = true;
+        return this;
     }
 
     /** Returns the error for a read at a revision, or null if it can be read. */
@@ -126,21 +147,25 @@ final class RangeReader {
         boolean keysOnly = range.keysOnly() && range.sortTarget() != SortTarget.VALUE;
         long wanted = entriesToRead(range);
         List<KeyValue> entries = new ArrayList<>();
+        RangeTail rest = isInKeyOrder(range) && !isFiltered(range) ? tail : null;
+        long bytes = 0;
         long examined = 0;
         boolean left = cursor.next();
         for (; left && entries.size() < wanted; left = cursor.next()) {
+            if (rest != null && bytes >= HEAD_BYTES) {
+                return readWithTail(range, at, keys, entries, cursor, rest);
+            }
             examined++;
             if (!budget.examine(cursor)) {
                 return failure(ErrorCode.TOO_MANY_KEYS);
             }
             if (passes(range, cursor)) {
-                KeyValue entry = keysOnly
-                        ? KeyValue.of(cursor.key(), cursor.info())
-                        : KeyValue.of(cursor.key(), cursor.version());
+                KeyValue entry = entryAt(cursor, keysOnly);
                 if (!budget.take(entry)) {
                     return failure(ErrorCode.REPLY_TOO_LARGE);
                 }
                 entries.add(entry);
+                bytes += ReplySize.of(entry);
             }
         }
         if (!left) {
@@ -154,15 +179,65 @@ final class RangeReader {
         return count < 0 ? failure(ErrorCode.TOO_MANY_KEYS) : finish(range, entries, count);
     }
 
+    private KeyValue entryAt(VersionCursor cursor, boolean keysOnly) {
+        if (keysOnly) {
+            return KeyValue.of(cursor.key(), cursor.info());
+        }
+        if (!scans) {
+            return KeyValue.of(cursor.key(), cursor.version());
+        }
+        VersionInfo info = cursor.info();
+        byte[] value = new byte[info.valueBytes()];
+        cursor.copyValue(value, 0);
+        return new KeyValue(
+                cursor.key(), value, info.createRevision(), info.modRevision(), info.version(), info.lease());
+    }
+
+    /** Continues {@link #readKeys} from the key at the cursor, with the same limits, but reads no values. */
+    private Reply readWithTail(
+            Range range, StateView at, KeyRange keys, List<KeyValue> head, VersionCursor cursor, RangeTail rest) {
+        rest.begin(at.range(cursor.key(), keys.to()), range.keysOnly());
+        long wanted = entriesToRead(range);
+        long found = head.size();
+        boolean left = true;
+        for (; left && found < wanted; left = cursor.next()) {
+            if (!budget.examine(cursor)) {
+                return failure(ErrorCode.TOO_MANY_KEYS);
+            }
+            if (!budget.take(cursor.key(), range.keysOnly() ? 0 : cursor.valueBytes())) {
+                return failure(ErrorCode.REPLY_TOO_LARGE);
+            }
+            found++;
+            if (found < wanted) {
+                rest.add(cursor);
+            }
+        }
+        long count = left ? count(range, at, keys, found + 1) : found;
+        if (count < 0) {
+            return failure(ErrorCode.TOO_MANY_KEYS);
+        }
+        if (rest.encodedBytes()
+                < LEAST_TAIL_FACTOR * head.stream().mapToLong(ReplySize::of).sum()) {
+            while (rest.next()) {
+                head.add(entryAt(rest.cursor(), range.keysOnly()));
+            }
+        }
+        return new RangeReply(revision, head, count, found == wanted);
+    }
+
+    private static boolean isInKeyOrder(Range range) {
+        return range.sortTarget() == SortTarget.KEY && range.sortOrder() != SortOrder.DESCEND;
+    }
+
     /**
      * The number of entries to find: one above the limit, to know whether there are more. Sorted or filtered ranges need
      * all entries. (etcd sorts after the limit if there is a target but no direction.)
      */
     private static long entriesToRead(Range range) {
-        boolean inKeyOrder = range.sortTarget() == SortTarget.KEY && range.sortOrder() != SortOrder.DESCEND;
+
         boolean unsorted = range.sortOrder() == SortOrder.NONE && !isFiltered(range);
         boolean limited = range.limit() > 0 && range.limit() < Long.MAX_VALUE;
-        return limited && (inKeyOrder || unsorted) ? range.limit() + 1 : Long.MAX_VALUE;
+        return limited && (isInKeyOrder(range) || unsorted) ? range.limit() + 1 : Long.MAX_VALUE;
     }
 
     /** The number of keys that a request examines at most, however many its range has. */
@@ -204,8 +279,7 @@ final class RangeReader {
     }
 
     private static void sort(Range range, List<KeyValue> entries) {
-        boolean sorted = range.sortTarget() == SortTarget.KEY && range.sortOrder() != SortOrder.DESCEND;
-        if (sorted) {
+        if (isInKeyOrder(range)) {
             return;
         }
         Comparator<KeyValue> order = switch (range.sortTarget()) {

@@ -284,7 +284,12 @@ public final class ReadView {
 
     /** Answers a range request exactly like etcd: a {@link Reply.RangeReply} or a {@link Reply.Failure}. */
     public Reply range(Range range) {
-        return range(range, true);
+        return range(range, reader(), true);
+    }
+
+    /** The same, but leaves most entries of a large reply to an empty tail. */
+    public Reply range(Range range, RangeTail tail) {
+        return range(range, reader().withTail(tail), true);
     }
 
     /**
@@ -292,16 +297,25 @@ public final class ReadView {
      * revision costs only the page.
      */
     public Reply page(Range range) {
-        return range(range, false);
+        return range(range, reader(), false);
     }
 
-    private Reply range(Range range, boolean counted) {
+    /** The same for a page of a long scan, whose values need not enter a cache. */
+    public Reply scanPage(Range range) {
+        return range(range, reader().scanning(), false);
+    }
+
+    private RangeReader reader() {
+        return new RangeReader(view, revision, compactRevision, limits.readBudget());
+    }
+
+    private Reply range(Range range, RangeReader reader, boolean counted) {
         ErrorCode error = check(range);
         if (error != null) {
             return new Reply.Failure(error, revision);
         }
         try (Hold _ = hold()) {
-            return new RangeReader(view, revision, compactRevision, limits.readBudget()).read(range, counted);
+            return reader.read(range, counted);
         }
     }
 

@@ -92,7 +92,13 @@ final class Call<T> {
     }
 
     private void send(T message) {
-        if (!request.isCanceled()) {
+        if (request.isCanceled()) {
+            return;
+        }
+        if (message instanceof PiecewiseMessage pieces) {
+            var _ = pieces.taken().whenComplete((_, failure) -> finish(pieces, failure, _ -> complete()));
+            observer.onNext(message);
+        } else {
             request.ended(Outcome.OK);
             if (request.mayHaveTakenEffect()) {
                 ExecutedWrite.answer(observer, message);

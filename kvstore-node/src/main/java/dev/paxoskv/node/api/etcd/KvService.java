@@ -15,6 +15,7 @@ import dev.paxoskv.etcd.TxnResponse;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Maintenance;
+import dev.paxoskv.node.service.RangeRest;
 import dev.paxoskv.node.service.RequestContext;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -72,14 +73,24 @@ final class KvService extends KVGrpc.KVImplBase {
 
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
+        @SuppressWarnings("unchecked") // only a transport that knows pieces gets them
+        StreamObserver<Object> ofEitherKind = (StreamObserver<Object>) (StreamObserver<?>) observer;
         read(
-                ranges.begin(observer),
+                ranges.begin(ofEitherKind),
                 request.getSerializable(),
-                context -> keyValues.range(
+                context -> keyValues.splitRange(
                         context,
                         EtcdRequests.range(request),
                         consistency(request.getSerializable()),
-                        reply -> new Handoff<>(replies.range(reply))));
+                        reply -> new Handoff<>(replies.range(reply)),
+                        RangePieces::entrySize),
+                KvService::message);
+    }
+
+    private static Object message(KeyValues.SplitRange<Handoff<RangeResponse>> range) {
+        RangeResponse head = range.head().take();
+        RangeRest rest = range.rest();
+        return rest == null ? head : new RangePieces(head, rest);
     }
 
     /** Like {@link #range}, but in parts. Kubernetes uses it for lists. */
@@ -115,7 +126,8 @@ final class KvService extends KVGrpc.KVImplBase {
                         context,
                         EtcdRequests.txn(request),
                         consistency(stale),
-                        reply -> new Handoff<>(replies.txn(reply))));
+                        reply -> new Handoff<>(replies.txn(reply))),
+                Handoff::take);
     }
 
     /** The data is always deleted in the background, whether or not the client asks to wait for it. */
@@ -127,12 +139,12 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /** A stale read waits for nothing, so it gains nothing from a batch. */
-    private static <T> void read(
-            Call<T> call, boolean stale, Function<RequestContext, CompletableFuture<Handoff<T>>> work) {
+    private static <V, T> void read(
+            Call<T> call, boolean stale, Function<RequestContext, CompletableFuture<V>> work, Function<V, T> message) {
         if (stale) {
-            call.answer(work, Handoff::take);
+            call.answer(work, message);
         } else {
-            call.answerInBatch(work, Handoff::take);
+            call.answerInBatch(work, message);
         }
     }
 

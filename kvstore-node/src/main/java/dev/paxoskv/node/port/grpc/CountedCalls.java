@@ -1,6 +1,7 @@
 package dev.paxoskv.node.port.grpc;
 
 import com.google.protobuf.MessageLite;
+import dev.paxoskv.node.api.etcd.PiecewiseMessage;
 import dev.paxoskv.node.service.metrics.GrpcMetrics;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -104,9 +105,7 @@ public final class CountedCalls<Q, A> implements ServerCallHandler<Q, A> {
 
         @Override
         public void sendMessage(A message) {
-            if (message instanceof MessageLite answer) {
-                metrics.sent(answer.getSerializedSize());
-            }
+            metrics.sent(PiecewiseMessage.sizeOf(message));
             super.sendMessage(message);
         }
 

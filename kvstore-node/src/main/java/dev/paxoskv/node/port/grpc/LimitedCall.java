@@ -1,6 +1,5 @@
 package dev.paxoskv.node.port.grpc;
 
-import com.google.protobuf.MessageLite;
 import dev.paxoskv.node.admission.CallKind;
 import dev.paxoskv.node.admission.CallMemory;
 import dev.paxoskv.node.admission.ClientConnection;
@@ -10,6 +9,7 @@ import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.api.etcd.EtcdApi;
 import dev.paxoskv.node.api.etcd.ExecutedWrite;
+import dev.paxoskv.node.api.etcd.PiecewiseMessage;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.RequestContext;
 import io.grpc.Context;
@@ -93,6 +93,8 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         identified = request.in(memory);
         if (kind != CallKind.SHORT) {
             guard(request);
+        } else if (PiecewiseCall.carries(this)) {
+            request.within(work).allowPieces();
         }
         return Context.current().withValue(EtcdApi.REQUEST, request);
     }
@@ -143,7 +145,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         if (closed || !(oneAnswer || interrupting || hasAccess())) {
             return;
         }
-        int size = ((MessageLite) message).getSerializedSize();
+        int size = PiecewiseMessage.sizeOf(message);
         if (!UnreadAnswers.isLarge(size)) {
             send(message);
         } else if (count(size)) {

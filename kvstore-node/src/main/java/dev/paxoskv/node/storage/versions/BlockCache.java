@@ -2,6 +2,8 @@ package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.packed.PackedCache;
 import dev.paxoskv.node.statemachine.store.Version;
+import java.nio.ByteBuffer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +32,13 @@ final class BlockCache {
 
     /** Returns the version that a change wrote, or null if the block is not in memory or does not have it. */
     @Nullable Version version(Block block, long change) {
+        return read(block, content -> BlockFormat.versionOf(content, change));
+    }
+
+    /** See {@link PackedCache#read}. */
+    <T> @Nullable T read(Block block, Function<ByteBuffer, @Nullable T> reader) {
         long ticket = block.ticket();
-        return contents.read((int) ticket, stamp(block, ticket), content -> BlockFormat.versionOf(content, change));
+        return contents.read((int) ticket, stamp(block, ticket), reader);
     }
 
     synchronized void add(Block block, byte[] content) {

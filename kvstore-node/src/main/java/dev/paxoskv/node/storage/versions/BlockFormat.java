@@ -182,8 +182,22 @@ public final class BlockFormat {
      * Returns the version that a change wrote, or null if it is not in the block. Moves the buffer. With any content, it ends and
      * allocates no more than the buffer's size.
      */
-    @SuppressWarnings("ByteBufferBackingArray") // with its offset
     static @Nullable Version versionOf(ByteBuffer block, long change) {
+        VersionReader found = find(block, change);
+        return found == null ? null : found.version();
+    }
+
+    /** The same for only the value, without a copy. */
+    static @Nullable ByteBuffer valueOf(ByteBuffer block, long change) {
+        VersionReader found = find(block, change);
+        return found == null
+                ? null
+                : block.position(block.limit() - found.info().valueBytes());
+    }
+
+    /** Returns a reader after the key of a version, and limits the buffer to that version. */
+    @SuppressWarnings("ByteBufferBackingArray") // with its offset
+    private static @Nullable VersionReader find(ByteBuffer block, long change) {
         int count = block.getInt(Integer.BYTES);
         long distance = change - block.getLong(2 * Integer.BYTES);
         int from = 0;
@@ -198,9 +212,7 @@ public final class BlockFormat {
                 int end = index + 1 < count ? block.getInt(entry + TABLE_ENTRY_BYTES + Integer.BYTES) : block.limit();
                 block.position(block.getInt(entry + Integer.BYTES)).limit(end);
                 int start = block.arrayOffset();
-                return new VersionReader(block.array(), start + block.position(), start + end)
-                        .afterKey()
-                        .version();
+                return new VersionReader(block.array(), start + block.position(), start + end).afterKey();
             }
         }
         return null;

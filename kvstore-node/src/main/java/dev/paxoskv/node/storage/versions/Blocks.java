@@ -7,6 +7,7 @@ import dev.paxoskv.node.storage.versions.index.StoredVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,22 @@ final class Blocks {
             throw missing(change);
         }
         return version;
+    }
+
+    /**
+     * Passes the block of a change to a function as in {@link BlockCache#read}, and does not cache it. Returns null if it is open,
+     * and may do so while versions move.
+     */
+    <T> @Nullable T readUncached(long change, Function<ByteBuffer, @Nullable T> reader) {
+        BlockDirectory searched = directory;
+        int index = isOpen(change) ? -1 : searched.indexOf(change);
+        if (index < 0) {
+            return null;
+        }
+        Block block = searched.get(index);
+        T cached = cache.read(block, reader);
+        ByteBuffer content = cached == null ? file.borrow(block.firstChange()) : null;
+        return content == null ? cached : reader.apply(content);
     }
 
     /** Returns the version that a published change wrote, or null if no block has it. */

@@ -6,6 +6,7 @@ import dev.paxoskv.node.statemachine.store.VersionInfo;
 import dev.paxoskv.node.storage.versions.index.Changes;
 import dev.paxoskv.node.storage.versions.index.IndexReader;
 import dev.paxoskv.node.storage.versions.index.KeyEntry;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The versions after a change of all keys that existed then. Reads a block only when data is requested. */
@@ -65,6 +66,14 @@ final class CurrentVersions implements VersionCursor {
     @Override
     public int valueBytes() {
         return Changes.valueBytes(change) < Changes.MOST_VALUE_BYTES ? Changes.valueBytes(change) : info().valueBytes();
+    }
+
+    @Override
+    public void copyValue(byte[] target, int at) {
+        int length = valueBytes();
+        if (version != null || !values.tryCopy(entry(), Changes.number(change), ByteBuffer.wrap(target, at, length))) {
+            VersionCursor.super.copyValue(target, at);
+        }
     }
 
     private KeyEntry entry() {

@@ -41,6 +41,12 @@ public final class CommandBudget {
         return bytes >= 0;
     }
 
+    /** The same for an entry whose value is not read yet. */
+    public boolean take(byte[] key, int valueBytes) {
+        bytes -= ReplySize.ofEntry(key, valueBytes);
+        return bytes >= 0;
+    }
+
     /** Subtracts the size of a stored value that a put writes again. Returns false if the limit is exceeded. */
     public boolean copy(long valueBytes) {
         copies -= valueBytes;

@@ -47,7 +47,11 @@ public final class ReplySize {
     }
 
     public static long of(KeyValue entry) {
-        return ENTRY_BYTES + entry.key().length + entry.value().length;
+        return ofEntry(entry.key(), entry.value().length);
+    }
+
+    static long ofEntry(byte[] key, int valueBytes) {
+        return ENTRY_BYTES + key.length + valueBytes;
     }
 
     private static long of(List<KeyValue> entries) {

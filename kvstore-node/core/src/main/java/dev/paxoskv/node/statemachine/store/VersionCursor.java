@@ -62,4 +62,10 @@ public interface VersionCursor {
     default boolean isCompacted() {
         return false;
     }
+
+    /** Copies the value into an array, for a long scan: what it reads need not enter a cache. */
+    default void copyValue(byte[] target, int at) {
+        byte[] value = version().value();
+        System.arraycopy(value, 0, target, at, value.length);
+    }
 }

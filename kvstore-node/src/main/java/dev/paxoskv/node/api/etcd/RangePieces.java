@@ -1,0 +1,146 @@
+package dev.paxoskv.node.api.etcd;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.WireFormat;
+import dev.paxoskv.etcd.KeyValue;
+import dev.paxoskv.etcd.RangeResponse;
+import dev.paxoskv.node.service.RangeRest;
+import dev.paxoskv.node.statemachine.RangeTail;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes a large {@link RangeResponse} to the same bytes as protobuf, but copies each value straight from the store. */
+final class RangePieces implements PiecewiseMessage {
+    private final RangeRest rest;
+    private final int size;
+    private final CompletableFuture<@Nullable Void> taken = new CompletableFuture<>();
+
+    /** The fields after the entries. */
+    private final RangeResponse end;
+
+    /** The header and the first entries, until they are encoded. */
+    private @Nullable RangeResponse start;
+
+    RangePieces(RangeResponse head, RangeRest rest) {
+        this.rest = rest;
+        start = head.toBuilder().clearMore().clearCount().build();
+        end = RangeResponse.newBuilder()
+                .setMore(head.getMore())
+                .setCount(head.getCount())
+                .build();
+        size = Math.toIntExact(head.getSerializedSize() + rest.encodedBytes());
+    }
+
+    /** Returns what an entry adds to the size of a response. */
+    static int entrySize(byte[] key, VersionInfo info) {
+        return delimitedSize(RangeResponse.KVS_FIELD_NUMBER, fieldsSize(key, info));
+    }
+
+    private static int fieldsSize(byte[] key, VersionInfo info) {
+        return delimitedSize(KeyValue.KEY_FIELD_NUMBER, key.length)
+                + numberSize(KeyValue.CREATE_REVISION_FIELD_NUMBER, info.createRevision())
+                + numberSize(KeyValue.MOD_REVISION_FIELD_NUMBER, info.modRevision())
+                + numberSize(KeyValue.VERSION_FIELD_NUMBER, info.version())
+                + delimitedSize(KeyValue.VALUE_FIELD_NUMBER, info.valueBytes())
+                + numberSize(KeyValue.LEASE_FIELD_NUMBER, info.lease());
+    }
+
+    private static int delimitedSize(int field, int length) {
+        return numberSize(field, length) + length;
+    }
+
+    private static int numberSize(int field, long number) {
+        return number == 0 ? 0 : CodedOutputStream.computeInt64Size(field, number);
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> taken() {
+        return taken;
+    }
+
+    @Override
+    public CompletableFuture<ByteBuffer> next(byte[] reused) {
+        return rest.read(tail -> {
+            try {
+                return encode(tail, ByteBuffer.wrap(reused));
+            } catch (IOException wrongSize) {
+                throw new UncheckedIOException(wrongSize);
+            }
+        });
+    }
+
+    private ByteBuffer encode(RangeTail tail, ByteBuffer empty) throws IOException {
+        ByteBuffer piece = start == null ? empty : append(empty, start);
+        start = null;
+        while (piece.position() < RangeRest.PIECE_BYTES && tail.next()) {
+            piece = appendEntry(piece, tail);
+        }
+        if (tail.entries() == 0) {
+            piece = append(piece, end);
+            rest.close();
+        }
+        return piece.flip();
+    }
+
+    private static ByteBuffer append(ByteBuffer before, RangeResponse fields) throws IOException {
+        ByteBuffer piece = withRoom(before, fields.getSerializedSize());
+        fields.writeTo(outputAt(piece, piece.position()));
+        return piece.position(piece.position() + fields.getSerializedSize());
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // a piece starts with its array
+    private static ByteBuffer appendEntry(ByteBuffer before, RangeTail entry) throws IOException {
+        byte[] key = entry.key();
+        VersionInfo info = entry.info();
+        int fields = fieldsSize(key, info);
+        int bytes = delimitedSize(RangeResponse.KVS_FIELD_NUMBER, fields);
+        ByteBuffer piece = withRoom(before, bytes);
+        CodedOutputStream out = outputAt(piece, piece.position());
+        writeLength(out, RangeResponse.KVS_FIELD_NUMBER, fields);
+        writeLength(out, KeyValue.KEY_FIELD_NUMBER, key.length);
+        out.writeRawBytes(key);
+        writeNumber(out, KeyValue.CREATE_REVISION_FIELD_NUMBER, info.createRevision());
+        writeNumber(out, KeyValue.MOD_REVISION_FIELD_NUMBER, info.modRevision());
+        writeNumber(out, KeyValue.VERSION_FIELD_NUMBER, info.version());
+        writeLength(out, KeyValue.VALUE_FIELD_NUMBER, info.valueBytes());
+        int valueAt = piece.position() + out.getTotalBytesWritten();
+        entry.copyValue(piece.array(), valueAt);
+        writeNumber(outputAt(piece, valueAt + info.valueBytes()), KeyValue.LEASE_FIELD_NUMBER, info.lease());
+        return piece.position(piece.position() + bytes);
+    }
+
+    /** A new array also holds later pieces that end with a somewhat larger entry. */
+    private static ByteBuffer withRoom(ByteBuffer piece, int bytes) {
+        return bytes <= piece.remaining()
+                ? piece
+                : ByteBuffer.allocate(Math.max(piece.position(), RangeRest.PIECE_BYTES) + bytes + bytes / 8)
+                        .put(piece.flip());
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // a piece starts with its array
+    private static CodedOutputStream outputAt(ByteBuffer piece, int at) {
+        return CodedOutputStream.newInstance(piece.array(), at, piece.capacity() - at);
+    }
+
+    private static void writeLength(CodedOutputStream out, int field, int length) throws IOException {
+        if (length != 0) {
+            out.writeTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+            out.writeUInt32NoTag(length);
+        }
+    }
+
+    private static void writeNumber(CodedOutputStream out, int field, long number) throws IOException {
+        if (number != 0) {
+            out.writeInt64(field, number);
+        }
+    }
+}
