@@ -268,7 +268,12 @@ public final class Simulation {
     private void staysStable(Survivors survivors) {
         long patience = patienceWithLeader();
         for (int i = 0; i < patience && survivors.nodes().stream().noneMatch(Node::leads); i++) {
+            long slowest = slowestWriteOfLeader();
             world.runTicks(1);
+            if (slowestWriteOfLeader() > slowest) {
+                // a write from before the hang has ended, and the leader measures the next one against it
+                patience = Math.max(patience, i + 1 + patienceWithLeader());
+            }
         }
         world.runTicks(4L * plan.tuning().missedRounds() * plan.tuning().heartbeatTicks());
         int before = survivors.leadershipChanges();
@@ -298,6 +303,17 @@ public final class Simulation {
             }
         }
         return Math.min(patience, (long) HUNG_LEADER_TIMEOUTS * plan.tuning().electionTicks());
+    }
+
+    private long slowestWriteOfLeader() {
+        long slowest = 0;
+        for (Node node : world.nodes()) {
+            NodeProcess process = node.process();
+            if (process != null && node.leads()) {
+                slowest = Math.max(slowest, process.slowestWrite());
+            }
+        }
+        return slowest;
     }
 
     /** Picks the nodes that continue without faults, and excludes all others. */
