@@ -61,6 +61,11 @@ final class Acceptor {
         return accepted.get(slot);
     }
 
+    /** Whether it has accepted nothing above the chosen prefix. */
+    boolean isEmpty() {
+        return accepted.isEmpty();
+    }
+
     void onPrepare(MemberId from, Prepare prepare) {
         if (rejected(from, prepare.ballot()) || isDiskBehind(from)) {
             return;

@@ -222,6 +222,7 @@ final class Election {
             pauses.answered(from, from.equals(leader.member()), asked, before.heardAt, now);
         }
         peers.put(from, answered(before, reply, asked));
+        outbox.roundTrips().answered(from, asked, now);
         follow(reply.leader());
         // a response with a lower ballot is from before the leader's election, or from a restarted member: ignore it
         if (from.equals(leader.member()) && !reply.leader().isBelow(leader)) {
@@ -254,6 +255,7 @@ final class Election {
     boolean tick(Configuration configuration, SortedSet<MemberId> activeMembers, boolean leading, long tick) {
         now = tick;
         peers.keySet().retainAll(activeMembers);
+        outbox.roundTrips().retain(activeMembers);
         if (configuration.epoch() != epoch) {
             epoch = configuration.epoch();
             inForceSince = now;

@@ -54,6 +54,11 @@ final class Learner {
     private final SortedMap<Long, ChosenPage> early = new TreeMap<>();
     private long fetchedAt = NEVER;
     private long requestedUpTo;
+
+    /** The chosen prefix at the last tick, and the last tick before which it has grown. */
+    private long chosenAtTick;
+
+    private long grewAt;
     private long lastWrite;
     private long repairedAt = NEVER;
     private @Nullable MemberId source;
@@ -293,6 +298,10 @@ final class Learner {
      */
     void tick(long now) {
         tickRepairs(now);
+        if (chosenUpTo > chosenAtTick) {
+            chosenAtTick = chosenUpTo;
+            grewAt = now;
+        }
         if (installing) {
             return;
         }
@@ -306,10 +315,24 @@ final class Learner {
             behindSince = now;
             return;
         }
-        boolean isRequested = fetchedAt != NEVER && now - fetchedAt < tuning.resendTicks();
-        if (!isRequested && outbox.isDurable(lastWrite)) {
+        if (!mayStillArrive(now) && outbox.isDurable(lastWrite)) {
             fetchFromNext(now);
         }
+    }
+
+    /**
+     * Whether the missing entries may be on their way: in the response to a request, or in the queue of a slow link from the leader.
+     * A later entry shows that they are not in that queue.
+     */
+    private boolean mayStillArrive(long now) {
+        if (fetchedAt != NEVER && now - fetchedAt < tuning.resendTicks() + slack(source)) {
+            return true;
+        }
+        return acceptor.isEmpty() && now - Math.max(behindSince, grewAt) < slack(announcedBallot.member());
+    }
+
+    private long slack(@Nullable MemberId peer) {
+        return peer == null ? 0 : outbox.roundTrips().slack(tuning, peer);
     }
 
     /**
@@ -328,7 +351,7 @@ final class Learner {
 
     /** The timeout for missing values that other members may have. */
     private long patience() {
-        return 4L * tuning.resendTicks();
+        return 4L * tuning.resendTicks() + slack(source);
     }
 
     private void forgetRemoved(Configuration latest) {

@@ -16,6 +16,7 @@ final class Outbox {
     private final int version;
     private final ArrayDeque<Prefix> onItsWay = new ArrayDeque<>();
     private final DiskLatency disk = new DiskLatency();
+    private final RoundTrips roundTrips = new RoundTrips();
     private List<Effect> effects = new ArrayList<>();
     private boolean halted;
     private long issued;
@@ -48,6 +49,11 @@ final class Outbox {
     /** The disk for the records. */
     DiskLatency disk() {
         return disk;
+    }
+
+    /** How long the peers take to respond. */
+    RoundTrips roundTrips() {
+        return roundTrips;
     }
 
     Envelope envelope(MemberId to, Message message) {

@@ -36,6 +36,7 @@ final class Replicator {
     private long ownVotesUpTo;
     private long resentAt;
     private long resentUpTo;
+    private long lastTick;
 
     Replicator(
             Tuning tuning,
@@ -69,6 +70,7 @@ final class Replicator {
         assert slot <= learner.chosenUpTo() + configurations.alpha() : "slot " + slot + " is beyond the alpha window";
         Configuration configuration = configurations.governing(slot);
         Proposal proposal = new Proposal(entry, dispatch.pick(slot, entry, configuration), now);
+        lastTick = now;
         inFlight.put(slot, proposal);
         bytesInFlight += entry.size();
         Accept accept = new Accept(ballot, slot, entry, learner.chosenUpTo());
@@ -80,7 +82,7 @@ final class Replicator {
 
     /** Records a vote. Returns whether the chosen prefix grew. */
     boolean onAccepted(MemberId from, long slot) {
-        peer(from).answered(slot);
+        peer(from).voted(slot, lastTick);
         if (from.equals(outbox.self())) {
             ownVotesUpTo = Math.max(ownVotesUpTo, slot);
         }
@@ -155,6 +157,7 @@ final class Replicator {
      * would add to the backlog of a slow disk or link.
      */
     void tick(long now) {
+        lastTick = now;
         boolean isAnswered = !inFlight.isEmpty() && inFlight.firstKey() > resentUpTo;
         if (!isAnswered && now - resentAt < tuning.resendTicks()) {
             return;
@@ -165,7 +168,7 @@ final class Replicator {
             resentUpTo = due.getLast().getKey();
         }
         // first remove everything that is due from the windows, so that no slot is blocked by a higher one
-        due.forEach(each -> waiting(each).forEach(member -> peer(member).answered(each.getKey())));
+        due.forEach(each -> missing(each).forEach(member -> peer(member).answered(each.getKey())));
         due.forEach(this::resend);
     }
 
@@ -177,6 +180,9 @@ final class Replicator {
             if (isFull || now - each.getValue().sentAt < tuning.resendTicks()) {
                 break;
             }
+            if (missing(each).isEmpty()) {
+                continue;
+            }
             each.getValue().sentAt = now;
             bytes += each.getValue().entry.size();
             due.add(each);
@@ -186,7 +192,7 @@ final class Replicator {
 
     private void resend(Map.Entry<Long, Proposal> slot) {
         Accept accept = new Accept(ballot, slot.getKey(), slot.getValue().entry, learner.chosenUpTo());
-        for (MemberId member : waiting(slot)) {
+        for (MemberId member : missing(slot)) {
             sendTo(member, accept, true);
         }
         if (!slot.getValue().votes.contains(outbox.self())) {
@@ -194,12 +200,23 @@ final class Replicator {
         }
     }
 
-    /** The members that have not voted for a slot. */
-    private List<MemberId> waiting(Map.Entry<Long, Proposal> slot) {
+    /** The members whose vote for a slot is not expected any more. */
+    private List<MemberId> missing(Map.Entry<Long, Proposal> slot) {
         return configurations.governing(slot.getKey()).members().stream()
                 .map(Member::id)
-                .filter(member -> !slot.getValue().votes.contains(member))
+                .filter(member -> !slot.getValue().votes.contains(member) && isLost(member, slot.getKey()))
                 .toList();
+    }
+
+    /** A peer that still votes for lower slots is working through its queue, so each such vote restarts the wait. */
+    private boolean isLost(MemberId member, long slot) {
+        Inflights peer = peer(member);
+        Sent sent = peer.unanswered.get(slot);
+        if (sent == null) {
+            return true;
+        }
+        long since = peer.lastVote < slot ? Math.max(sent.at, peer.votedAt) : sent.at;
+        return outbox.roundTrips().isOverdue(tuning, member, since, lastTick);
     }
 
     private void sendTo(MemberId member, Accept accept, boolean isNeeded) {
@@ -207,7 +224,7 @@ final class Replicator {
         if (member.equals(outbox.self()) || !(next || peer(member).hasRoom(tuning))) {
             return;
         }
-        peer(member).sent(accept.slot(), accept.entry().size());
+        peer(member).sent(accept.slot(), new Sent(accept.entry().size(), lastTick));
         dispatch.accept(member, accept, isNeeded);
     }
 
@@ -234,28 +251,41 @@ final class Replicator {
         }
     }
 
+    private record Sent(int bytes, long at) {}
+
     /** The unacknowledged data that was sent to a peer. A peer above the limit gets nothing more until it responds. */
     private static final class Inflights {
-        private final NavigableMap<Long, Integer> unanswered = new TreeMap<>();
+        private final NavigableMap<Long, Sent> unanswered = new TreeMap<>();
+        private long lastVote;
+        private long votedAt;
         private long bytes;
 
         boolean hasRoom(Tuning tuning) {
             return bytes < tuning.peerWindowBytes() && unanswered.size() < 2 * tuning.windowSlots();
         }
 
-        void sent(long slot, int size) {
-            Integer before = unanswered.put(slot, size);
-            bytes += size - (before == null ? 0 : before);
+        void sent(long slot, Sent sent) {
+            Sent before = unanswered.put(slot, sent);
+            bytes += sent.bytes - (before == null ? 0 : before.bytes);
         }
 
-        void answered(long slot) {
-            Integer size = unanswered.remove(slot);
-            bytes -= size == null ? 0 : size;
+        void voted(long slot, long now) {
+            if (answered(slot)) {
+                lastVote = slot;
+                votedAt = now;
+            }
+        }
+
+        /** Returns whether the slot was unanswered. */
+        boolean answered(long slot) {
+            Sent sent = unanswered.remove(slot);
+            bytes -= sent == null ? 0 : sent.bytes;
+            return sent != null;
         }
 
         void chosenUpTo(long slot) {
             while (!unanswered.isEmpty() && unanswered.firstKey() <= slot) {
-                bytes -= unanswered.pollFirstEntry().getValue();
+                bytes -= unanswered.pollFirstEntry().getValue().bytes;
             }
         }
     }

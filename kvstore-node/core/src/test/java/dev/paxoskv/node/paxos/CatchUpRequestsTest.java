@@ -31,14 +31,14 @@ class CatchUpRequestsTest {
     private static final long CHOSEN = 100;
 
     private final Outbox outbox = new Outbox(new ClusterId(5), SELF, 1, 0);
+    private final Acceptor acceptor = new Acceptor(TUNING, outbox, Recovered.nothing());
     private final Learner learner = learner();
     private long now;
 
     private Learner learner() {
         Member self = new Member(SELF, "one", Member.Role.VOTER, "localhost:1", "localhost:2", "localhost:3");
         Genesis genesis = new Genesis(new ClusterId(5), 64, new Configuration(1, List.of(self)));
-        Recovered empty = new Recovered(Ballot.ZERO, 0, 0, List.of(), new TreeMap<>(), List.of());
-        return new Learner(TUNING, outbox, new Acceptor(TUNING, outbox, empty), new Configurations(genesis), 0);
+        return new Learner(TUNING, outbox, acceptor, new Configurations(genesis), 0);
     }
 
     @Test
@@ -147,6 +147,45 @@ class CatchUpRequestsTest {
 
         learner.onInstalled(50, new TreeMap<>(), now);
         assertThat(outbox.take()).contains(request(AHEAD, 51));
+    }
+
+    @Test
+    void repeatsARequestLaterWhileItsSourceRespondsSlowly() {
+        startToFetch();
+        outbox.roundTrips().answered(AHEAD, now - 50, now);
+        tick(50);
+        assertThat(outbox.take()).isEmpty();
+
+        outbox.roundTrips().answered(AHEAD, now, now);
+        tick(1);
+        assertThat(outbox.take()).containsExactly(request(AHEAD, 1));
+    }
+
+    @Test
+    void fetchesNothingWhileASlowLinkDeliversTheEntriesInOrder() {
+        outbox.roundTrips().answered(AHEAD, now - 20, now);
+        for (long slot = 1; slot <= 5; slot++) {
+            accept(slot);
+            tick(20);
+        }
+        assertThat(sent(outbox.take())).isEmpty();
+
+        tick(20);
+        assertThat(outbox.take()).containsExactly(request(AHEAD, 6));
+    }
+
+    @Test
+    void fetchesASkippedEntryAtOnceAlsoOverASlowLink() {
+        outbox.roundTrips().answered(AHEAD, now - 20, now);
+        accept(2);
+        tick(2);
+        assertThat(outbox.take()).contains(request(AHEAD, 1));
+    }
+
+    private void accept(long slot) {
+        Ballot ballot = new Ballot(1, AHEAD);
+        acceptor.onAccept(AHEAD, new Message.Accept(ballot, slot, Entry.NoOp.NO_OP, CHOSEN));
+        learner.onCommitted(AHEAD, ballot, CHOSEN);
     }
 
     private Effect request(MemberId to, long from) {

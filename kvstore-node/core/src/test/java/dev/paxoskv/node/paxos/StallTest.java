@@ -70,6 +70,50 @@ class StallTest {
         assertThat(accepts(new MemberId(2))).as("next slots, immediately").startsWith(12L);
     }
 
+    @Test
+    void retransmitsWhenThePeerHasAnsweredALaterQuestionOrAfterALongSilence() {
+        MemberId peer = proposeTwoSlots();
+        replicator.tick(100);
+        assertThat(accepts(peer)).isEmpty();
+
+        outbox.roundTrips().answered(peer, 100, 100);
+        replicator.tick(110);
+        assertThat(accepts(peer)).containsExactly(1L, 2L);
+
+        replicator.tick(260);
+        assertThat(accepts(peer)).isEmpty();
+        replicator.tick(270);
+        assertThat(accepts(peer)).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aVoteForALowerSlotRestartsTheWait() {
+        assertThat(retransmittedAfterVoteFor(1)).isEmpty();
+    }
+
+    @Test
+    void aVoteForAHigherSlotDoesNotRestartTheWait() {
+        assertThat(retransmittedAfterVoteFor(2)).containsExactly(1L);
+    }
+
+    private List<Long> retransmittedAfterVoteFor(long slot) {
+        MemberId peer = proposeTwoSlots();
+        outbox.roundTrips().answered(peer, 5, 5);
+        replicator.tick(9);
+        replicator.onAccepted(peer, slot);
+        replicator.tick(11);
+        return accepts(peer);
+    }
+
+    private MemberId proposeTwoSlots() {
+        MemberId peer = new MemberId(2);
+        outbox.roundTrips().answered(peer, 0, 0);
+        replicator.propose(1, Entry.NoOp.NO_OP, 1);
+        replicator.propose(2, Entry.NoOp.NO_OP, 1);
+        outbox.take();
+        return peer;
+    }
+
     private List<Long> accepts(MemberId to) {
         return outbox.take().stream()
                 .filter(Effect.Send.class::isInstance)

@@ -47,6 +47,9 @@ final class ClientWrites<R> {
     private Ballot lastLeader = Ballot.ZERO;
     private boolean resendDue;
 
+    /** The highest sequence number that is chosen, or that a member has rejected because it does not lead. */
+    private long highestAnswered;
+
     ClientWrites(Tuning tuning, LongSupplier sessionIds, long incarnation, LongFunction<byte[]> openSessionPayload) {
         this.tuning = tuning;
         this.sessionIds = sessionIds;
@@ -106,14 +109,27 @@ final class ClientWrites<R> {
         return messages;
     }
 
+    /**
+     * Writes reach the log in their order unless one is lost. So a late write is retransmitted only if a later one has passed it.
+     * The last write probes for a loss at the end, like the tail loss probe of TCP. Copies of all late writes would multiply the
+     * work of a slow leader.
+     */
     private void resend(boolean all, long now, Messages out) {
         for (var entry : pending.entrySet()) {
             Pending write = entry.getValue();
-            if (!write.chosen && (all || write.attempt.isOver(now))) {
+            if (!write.chosen && (all || (write.attempt.isOver(now) && mayBeLost(entry.getKey())))) {
                 write.attempt = write.attempt.next(now, tuning);
                 out.add(command(entry.getKey(), write));
             }
         }
+    }
+
+    private boolean mayBeLost(long sequence) {
+        return sequence <= highestAnswered || sequence == pending.lastKey();
+    }
+
+    private void answered(long sequence) {
+        highestAnswered = Math.max(highestAnswered, sequence);
     }
 
     private void sendNew(long now, Messages out) {
@@ -144,6 +160,7 @@ final class ClientWrites<R> {
             if (reason == Rejection.OVERLOADED && write.attempt.count == 1) {
                 remove(command.sequence(), new WriteOutcome.NotDone<>(Failure.OVERLOADED), effects);
             } else if (reason == Rejection.NOT_LEADER) {
+                answered(command.sequence());
                 write.attempt = write.attempt.cutShort(now);
             }
         }
@@ -160,6 +177,7 @@ final class ClientWrites<R> {
         for (long sequence : rejection.sequences()) {
             Pending write = pending.get(sequence);
             if (write != null) {
+                answered(sequence);
                 write.attempt = write.attempt.cutShort(now);
             }
         }
@@ -174,6 +192,7 @@ final class ClientWrites<R> {
             Pending write = command.session() == session ? pending.get(command.sequence()) : null;
             if (write != null) {
                 write.chosen = true;
+                answered(command.sequence());
             }
         }
     }
@@ -252,6 +271,7 @@ final class ClientWrites<R> {
         incarnation = newIncarnation;
         session = sessionIds.getAsLong();
         nextSequence = 1;
+        highestAnswered = 0;
         opening = Attempt.NEVER;
     }
 
