@@ -34,6 +34,7 @@ final class DelayWindow implements Window {
     private static final long LONGEST_PERIOD = 1L << 34;
 
     private final long most;
+    private final TimeoutCeiling ceiling;
     private long limit = LEAST;
     private long inFlight;
 
@@ -61,21 +62,22 @@ final class DelayWindow implements Window {
     private long probeEnd;
     private long lastEnded;
 
-    DelayWindow(long most, long now) {
+    DelayWindow(long most, long timeout, long now) {
         this.most = Math.max(LEAST, most);
+        ceiling = new TimeoutCeiling(this.most, timeout, now);
         roundStart = now;
         lastEnded = now;
         sharedUntil = now;
     }
 
     long limit() {
-        return limit;
+        return Math.min(limit, ceiling.limit());
     }
 
     @Override
     public boolean hasRoom(long now) {
         probing &= probeEnd - now > 0; // a lost write must not hold up the others
-        return inFlight < (probing ? WHILE_PROBING : limit);
+        return inFlight < (probing ? WHILE_PROBING : limit());
     }
 
     @Override
@@ -100,8 +102,10 @@ final class DelayWindow implements Window {
         inFlight -= cost;
         assert inFlight >= 0 : "more writes have ended than started";
         if (extra < 0) {
+            ceiling.failed(inFlight + cost, started, now);
             return;
         }
+        ceiling.succeeded(cost, now - started);
         boolean isBusy = peak >= LEAST;
         latencies += now - started;
         samples++;

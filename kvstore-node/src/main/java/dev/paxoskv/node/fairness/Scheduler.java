@@ -47,7 +47,7 @@ public final class Scheduler<T> {
      * @param patience how long a request waits for a lane that stands still, or for the limit of its class
      */
     public Scheduler(long queueBytes, int listThreads, long patience, long now) {
-        writes = new DelayWindow(Math.min(MOST_WRITE_WINDOW, queueBytes / 2), now);
+        writes = new DelayWindow(Math.min(MOST_WRITE_WINDOW, queueBytes / 2), patience, now);
         expired = now;
         for (Work work : Work.values()) {
             counts.put(new Series(work, ""), new Waits());

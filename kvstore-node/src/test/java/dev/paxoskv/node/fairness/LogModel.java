@@ -33,6 +33,9 @@ final class LogModel {
     long roundTrip = MILLI;
     long costPerSecond = 20_000_000;
 
+    /** Whether a started write fails after the request timeout. The log processes it anyway. */
+    boolean timesOut;
+
     private record Event(long time, long number, Runnable action) {}
 
     LogModel(long seed) {
@@ -85,7 +88,7 @@ final class LogModel {
             busyUntil = Math.max(busyUntil, now) + cost * SECOND / costPerSecond;
             after(
                     busyUntil - now + roundTrip * 3 / 2,
-                    () -> batch.forEach(write -> write.client.member.applied(write)));
+                    () -> batch.forEach(write -> write.client.member.leave(write, true)));
             syncing = false;
             propose();
         });
@@ -127,19 +130,28 @@ final class LogModel {
         void start(Write write) {
             assertThat(write.ended).as("a rejected or canceled write starts").isFalse();
             write.started = now + offset;
+            if (timesOut) {
+                after(5 * SECOND, () -> leave(write, false));
+            }
             after(roundTrip / 2, () -> {
                 atLeader.add(write);
                 propose();
             });
         }
 
-        void applied(Write write) {
+        void leave(Write write, boolean isApplied) {
+            if (write.hasLeft) {
+                return;
+            }
+            write.hasLeft = true;
             if (schedules) {
-                lane.ended(write.ticket.cost, 0, write.started, now + offset);
-                lane.advanced(now + offset);
+                lane.ended(write.ticket.cost, isApplied ? 0 : Lane.FAILED, write.started, now + offset);
+                if (isApplied) {
+                    lane.advanced(now + offset);
+                }
                 startNext();
             }
-            write.end(true);
+            write.end(isApplied);
         }
     }
 
@@ -149,6 +161,7 @@ final class LogModel {
         final Ticket<Write> ticket;
         long started;
         boolean hasStream;
+        boolean hasLeft;
         boolean ended;
 
         Write(Client client) {
