@@ -54,6 +54,9 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
         /** The peer reports the IP address from which another member is connected to it. */
         void origin(MemberId member, InetAddress address);
 
+        /** Returns the timeouts for the peer, which outlive the stream. */
+        LinkTimeouts timeouts();
+
         /** A response to a probe arrived. */
         void alive(OutboundStream stream, long roundTripNanos);
 
@@ -108,9 +111,8 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
 
     /** Connects and sends the handshake. */
     void start(Handshake hello) {
-        timer = after(
-                options.connectTimeout(),
-                () -> end("no response to the handshake within " + seconds(options.connectTimeout())));
+        Duration timeout = owner.timeouts().handshake();
+        timer = after(timeout, () -> end("no response to the handshake within " + seconds(timeout)));
         ClientCall<ConnectRequest, ConnectReply> call =
                 channel.newCall(PeerGrpc.getConnectMethod(), CallOptions.DEFAULT);
         connection = call::getAttributes;
@@ -218,8 +220,8 @@ final class OutboundStream implements ClientResponseObserver<ConnectRequest, Con
             probedNanos = now;
             probe++;
             report(owner.ownSpace(), probe % PROBES_PER_TOKEN_REPORT == 0 ? owner.usedTokens() : List.of());
-        } else if (now - probedNanos > options.probeTimeout().toNanos()) {
-            end("connected, but no response for " + seconds(options.probeTimeout()));
+        } else if (now - probedNanos > owner.timeouts().probe().toNanos()) {
+            end("connected, but no response for " + seconds(owner.timeouts().probe()));
             return;
         }
         timer = after(options.probeInterval(), this::probe);

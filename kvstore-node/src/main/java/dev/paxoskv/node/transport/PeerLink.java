@@ -44,6 +44,7 @@ final class PeerLink implements OutboundStream.Owner {
     private final OutboundQueue queue;
     private final FrameWriter frames;
     private final Backoff backoff;
+    private final LinkTimeouts timeouts;
     private final PeerRoute route = new PeerRoute();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -111,6 +112,7 @@ final class PeerLink implements OutboundStream.Owner {
         this.listener = listener;
         this.queue = new OutboundQueue(options.queueMessages(), options.queueBytes());
         this.frames = new FrameWriter(queue, options.frameBytes());
+        this.timeouts = new LinkTimeouts(options);
         this.backoff = new Backoff(options.minBackoff(), options.maxBackoff(), random);
     }
 
@@ -239,7 +241,7 @@ final class PeerLink implements OutboundStream.Owner {
                             attempt.end("no response, but another member is connected to it");
                         }
                     },
-                    options.connectTimeout().toNanos() / 3);
+                    timeouts.handshake().toNanos() / 3);
         }
     }
 
@@ -305,7 +307,13 @@ final class PeerLink implements OutboundStream.Owner {
     }
 
     @Override
+    public LinkTimeouts timeouts() {
+        return timeouts;
+    }
+
+    @Override
     public void alive(OutboundStream alive, long roundTripNanos) {
+        timeouts.measured(roundTripNanos);
         backoff.reset();
         lastReason = null;
         listener.roundTrip(peer.member(), roundTripNanos);
