@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a certificate can be that of a node. Open connections outlive a certificate, so an unusable one would cost
@@ -26,15 +27,16 @@ final class NodeCertificate {
      */
     static Credentials read(TlsOptions options) throws TlsException {
         return switch (options.certificate()) {
-            case PemFiles files -> read(files, options.host());
+            case PemFiles files -> read(files, options.host(), null);
             case SelfSigned(List<String> hosts, int days) ->
                 LocalAuthority.selfSigned(new LocalAuthority.Subject("paxoskv", hosts, 0, days));
         };
     }
 
-    private static Credentials read(PemFiles files, String host) throws TlsException {
+    /** The same for files, which may still contain the credentials in use. */
+    static Credentials read(PemFiles files, String host, @Nullable Credentials inUse) throws TlsException {
         Path file = files.certificate();
-        Credentials credentials = Credentials.read(file, files.key());
+        Credentials credentials = Credentials.read(file, files.key(), inUse);
         X509Certificate certificate = credentials.certificate();
         if (!host.isEmpty() && !CertificateHosts.include(certificate, host)) {
             throw new TlsException("the certificate in " + file + " is not valid for " + host

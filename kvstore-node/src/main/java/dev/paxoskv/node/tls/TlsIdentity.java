@@ -171,7 +171,7 @@ public final class TlsIdentity implements AutoCloseable {
 
     private void reloadFiles(PemFiles files) throws TlsException {
         Path trusted = options.authorities();
-        Credentials credentials = NodeCertificate.read(options);
+        Credentials credentials = NodeCertificate.read(files, options.host(), keys.credentials());
         List<X509Certificate> authorities = trusted == null ? List.of() : Pem.reload(trusted, members.authorities());
         boolean isRenewed = !credentials.equals(keys.credentials());
         if (isRenewed) {

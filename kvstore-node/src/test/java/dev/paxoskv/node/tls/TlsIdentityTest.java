@@ -115,6 +115,17 @@ class TlsIdentityTest {
         assertThat(keys.chooseEngineServerAlias("RSA", null, null)).isNull();
     }
 
+    @Test
+    void checksTheKeyAgainOnlyIfAFileHasChanged() throws TlsException {
+        TestCertificates node = TestCertificates.NODE;
+        Credentials inUse = credentials(node);
+
+        assertThat(Credentials.read(node.certificate(), node.key(), inUse)).isSameAs(inUse);
+        assertThatExceptionOfType(TlsException.class)
+                .isThrownBy(() -> Credentials.read(node.certificate(), TestCertificates.USER.key(), inUse))
+                .withMessageContaining("does not match");
+    }
+
     private static Credentials credentials(TestCertificates certificate) throws TlsException {
         return Credentials.read(certificate.certificate(), certificate.key());
     }

@@ -5,6 +5,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The certificate and key of a node or client.
@@ -20,10 +21,18 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
      * @throws TlsException if a file cannot be read, the certificate is not valid now, or the key does not match it
      */
     public static Credentials read(Path certificate, Path key) throws TlsException {
+        return read(certificate, key, null);
+    }
+
+    /** Reads the files again. Returns {@code checked} if they still contain it, which saves a signature and its verification. */
+    public static Credentials read(Path certificate, Path key, @Nullable Credentials checked) throws TlsException {
         List<X509Certificate> chain = Pem.certificates(certificate);
         requireValid(chain.get(0), certificate);
         Credentials credentials =
                 new Credentials(chain, Pem.key(key, chain.get(0).getPublicKey()));
+        if (checked != null && checked.equals(credentials)) {
+            return checked;
+        }
         if (!CertificateRules.isPair(credentials.certificate(), credentials.key())) {
             throw new TlsException("the private key in " + key + " does not match the certificate in " + certificate);
         }
