@@ -375,7 +375,7 @@ final class ReplicaThreads {
         @Override
         public void persist(List<Effect.Persist> requests) {
             disk.write(requests);
-            volume.writing();
+            volume.writing(requests);
         }
 
         @Override

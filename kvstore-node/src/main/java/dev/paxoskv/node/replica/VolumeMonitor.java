@@ -1,9 +1,12 @@
 package dev.paxoskv.node.replica;
 
+import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.PaxosNode;
+import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.replica.space.MeasuringPace;
 import dev.paxoskv.node.replica.space.SpaceQuota;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
 import dev.paxoskv.node.replica.thread.Mailbox;
@@ -13,26 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The space thread: measures the volume and the memory several times per second while there are writes, and keeps the
+ * The space thread: measures the volume and the memory at least once per second, and keeps the
  * reserve filled. Transfers the leadership to a voter with space if this member has no space, or a damaged state. With a
  * damaged state, a leader could not let leases expire.
  */
 final class VolumeMonitor implements Worker.Task {
     /** The pause before another transfer, after a failed one or after this member was elected again. */
     private static final long TRANSFER_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    /** The number of measurements per usual interval while the volume is nearly full. */
-    private static final int OFTEN = 10;
-
-    /** The number of usual intervals between two measurements while nothing is written. */
-    private static final int RARELY = 5;
 
     private final SpaceQuota guard;
     private final FileCheck files;
@@ -45,8 +41,7 @@ final class VolumeMonitor implements Worker.Task {
     /** Always empty: only for the pause between two measurements, which {@link #wake} ends. */
     private final Mailbox<Void> pause = new Mailbox<>(0);
 
-    /** The number of measurements since the last write, up to {@link #RARELY}. */
-    private final AtomicInteger sinceWrite = new AtomicInteger();
+    private final MeasuringPace pace = new MeasuringPace();
 
     private long nextTransfer;
 
@@ -93,20 +88,22 @@ final class VolumeMonitor implements Worker.Task {
             leaveLeadership(now);
         }
         guard.keepReserve();
-        var _ = pause.take(pauseNanos(waitNanos));
+        var _ = pause.take(pace.pauseNanos(guard.status(), waitNanos));
     }
 
-    private long pauseNanos(long usual) {
-        if (guard.status().isNearlyFull()) {
-            return usual / OFTEN;
+    /** This member writes to its log, which can end a long pause. Thread-safe. */
+    void writing(List<Effect.Persist> requests) {
+        long bytes = 0;
+        for (Effect.Persist request : requests) {
+            for (LogRecord record : request.records()) {
+                bytes += switch (record) {
+                    case LogRecord.Accepted(var accepted) -> accepted.entry().size();
+                    case LogRecord.Learned(var chosen) -> chosen.entry().size();
+                    case LogRecord.Promised _, LogRecord.ChosenUpTo _ -> 0;
+                };
+            }
         }
-        boolean isIdle = sinceWrite.updateAndGet(count -> Math.min(RARELY, count + 1)) == RARELY;
-        return isIdle && guard.status().fullMembers().isEmpty() ? usual * RARELY : usual;
-    }
-
-    /** This member writes to its log, which ends a long pause. Thread-safe. */
-    void writing() {
-        if (sinceWrite.getAndSet(0) == RARELY) {
+        if (pace.writing(guard.status(), bytes, guard.isStalled())) {
             wake();
         }
     }
