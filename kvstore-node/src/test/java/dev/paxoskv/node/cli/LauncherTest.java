@@ -10,8 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import javax.crypto.Cipher;
 import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -230,26 +233,47 @@ class LauncherTest {
     }
 
     @Test
-    void withLittleCpuTheSecondCompilerOptimizesOnlyHashes() throws Exception {
+    void withLittleCpuTheSecondCompilerOptimizesOnlyHashesAndCiphers() throws Exception {
         file("self/cgroup", "0::/\n");
         file("fs/cgroup/cpu.max", "25000 100000\n");
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
         inTheImage("", "node").stream().filter(each -> each.startsWith("-XX:")).forEach(command::add);
-        command.addAll(
-                List.of("-Xbatch", "-Xlog:nmethod+install", "-cp", "target/test-classes", Hashes.class.getName()));
+        command.addAll(List.of(
+                "-Xbatch", "-Xlog:nmethod+install", "-cp", "target/test-classes", Cryptography.class.getName()));
 
         CommandLineRun run = CommandLineRun.ofProcess(new ProcessBuilder(command), new byte[0]);
 
         assertThat(run.exitCode()).as(run.errors()).isZero();
         assertThat(run.text().lines().filter(line -> line.contains("method (4)")))
                 .anyMatch(line -> line.contains("SHA5.implCompress"))
-                .allMatch(line -> line.contains("(4) sun.security.provider."));
+                .anyMatch(line -> line.contains("GHASH."))
+                .anyMatch(line -> line.contains("CounterMode."))
+                .allMatch(line ->
+                        line.contains("(4) sun.security.provider.") || line.contains("(4) com.sun.crypto.provider."));
     }
 
-    static final class Hashes {
+    @Test
+    void commandsThatMoveManyValuesOptimizeCiphers() throws Exception {
+        for (String command : List.of("import", "export", "get", "history", "watch", "diff", "revert", "shell")) {
+            assertThat(inTheImage("", command))
+                    .contains("-XX:CompileCommand=MaxNodeLimit,com.sun.crypto.provider.*::*,80000")
+                    .doesNotContain("-XX:TieredStopAtLevel=1");
+        }
+        assertThat(inTheImage("-XX:TieredStopAtLevel=4", "export")).doesNotContain(FIRST_COMPILER);
+    }
+
+    static final class Cryptography {
         void main() throws Exception {
             PBEKeySpec password = new PBEKeySpec(new char[8], new byte[16], 50_000, 256);
             SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(password);
+            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            cipher.init(
+                    Cipher.ENCRYPT_MODE,
+                    new SecretKeySpec(new byte[16], "AES"),
+                    new GCMParameterSpec(128, new byte[12]));
+            for (int i = 0; i < 20_000; i++) {
+                cipher.update(new byte[64]);
+            }
         }
     }
 
