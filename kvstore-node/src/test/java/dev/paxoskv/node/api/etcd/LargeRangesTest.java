@@ -10,10 +10,16 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.network.RawHttp2;
 import dev.paxoskv.node.port.grpc.ClientLimits;
+import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.runtime.FairnessMetrics;
+import dev.paxoskv.node.service.Turns;
+import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
+import dev.paxoskv.node.statemachine.command.Operation.SetClass;
+import dev.paxoskv.node.statemachine.command.RequestClass;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.tls.TestCertificates;
 import io.etcd.jetcd.api.KVGrpc;
@@ -29,8 +35,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -221,6 +229,34 @@ class LargeRangesTest {
         });
         assertThat(client.answer(ALL)).startsWith("INTERNAL");
         assertLikeWhole(ALL.toBuilder());
+    }
+
+    /** The clock stands still, so the class never gets more. */
+    @Test
+    void aClassPaysForAllOfAnAnswerWhosePiecesDoNotWait() throws IOException {
+        try (LocalEtcd limited = new LocalEtcd(store -> new Turns(store, ReplicaOptions.defaults(), () -> 0, _ -> {}));
+                EtcdConnection member = new EtcdConnection(limited.port)) {
+            fill(limited.store);
+            limited.store.featureLevel(Limits.CLASSES_LEVEL);
+            limited.store
+                    .write(new SetClass(new RequestClass(
+                            "limited", List.of(), List.of(), List.of(new byte[] {'k'}), 10, 0, 3 << 20)))
+                    .join();
+
+            assertThat(member.kv()
+                            .withDeadlineAfter(20, TimeUnit.SECONDS)
+                            .range(ALL)
+                            .getKvsCount())
+                    .isEqualTo(KEYS);
+
+            var second = KVGrpc.newFutureStub(member.channel()).range(ALL);
+            Await.until("the next list waits", Duration.ofSeconds(20), () -> {
+                new FairnessMetrics(limited.meters).follow(limited.turns);
+                return limited.meters.find("paxoskv.fairness.waiting").gauges().stream()
+                        .anyMatch(gauge -> gauge.value() > 0);
+            });
+            assertThat(second.isDone()).isFalse();
+        }
     }
 
     private void inTheMiddle(Runnable event) {
