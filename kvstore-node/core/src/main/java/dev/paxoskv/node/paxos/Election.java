@@ -153,6 +153,7 @@ final class Election {
             Reason reason = reasonForChange();
             if (reason == Reason.SILENCE) {
                 pauses.deposed(leader.member());
+                outbox.roundTrips().forget(leader.member());
             }
             history.replaced(ballot, reason);
             leader = ballot;
@@ -205,6 +206,7 @@ final class Election {
      * members at the next tick. An election still needs a majority without a leader.
      */
     void onConnectionRefused(MemberId member) {
+        outbox.roundTrips().forget(member);
         if (member.equals(leader.member())) {
             servedAt = NEVER;
             peers.remove(member);

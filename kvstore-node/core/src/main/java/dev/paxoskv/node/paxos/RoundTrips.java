@@ -28,6 +28,11 @@ final class RoundTrips {
         samples.put(peer, new Sample(askedAt, now));
     }
 
+    /** A peer may have died, and then its last slow response must not delay the request to another one. */
+    void forget(MemberId peer) {
+        samples.remove(peer);
+    }
+
     void retain(Collection<MemberId> peers) {
         samples.keySet().retainAll(peers);
     }
