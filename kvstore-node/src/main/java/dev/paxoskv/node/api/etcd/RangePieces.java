@@ -11,10 +11,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes a large {@link RangeResponse} to the same bytes as protobuf, but copies each value straight from the store. */
 final class RangePieces implements PiecewiseMessage {
+    /** A piece that has waited this long for a thread grows, or the long reads of others would starve its answer. */
+    private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final int LARGEST_PIECE_BYTES = 4 << 20;
+
+    /** The arrays of an answer must fit the room that it has reserved. */
+    private static final int LEAST_PIECES = 8;
+
     private final RangeRest rest;
     private final int size;
     private final CompletableFuture<@Nullable Void> taken = new CompletableFuture<>();
@@ -25,6 +34,8 @@ final class RangePieces implements PiecewiseMessage {
     /** The header and the first entries, until they are encoded. */
     private @Nullable RangeResponse start;
 
+    private int pieceBytes = RangeRest.PIECE_BYTES;
+
     RangePieces(RangeResponse head, RangeRest rest) {
         this.rest = rest;
         start = head.toBuilder().clearMore().clearCount().build();
@@ -33,6 +44,13 @@ final class RangePieces implements PiecewiseMessage {
                 .setCount(head.getCount())
                 .build();
         size = Math.toIntExact(head.getSerializedSize() + rest.encodedBytes());
+        var _ = taken.whenComplete((_, _) -> rest.close()); // a failure may never reach a client that does not read
+    }
+
+    /** Returns the size of a piece from that of the last one, and from its own wait for a thread. */
+    static int nextPieceBytes(int last, long waitedNanos, int messageBytes) {
+        int most = Math.clamp(messageBytes / LEAST_PIECES, RangeRest.PIECE_BYTES, LARGEST_PIECE_BYTES);
+        return Math.clamp(waitedNanos >= LONG_WAIT_NANOS ? 2L * last : last / 2, RangeRest.PIECE_BYTES, most);
     }
 
     /** Returns what an entry adds to the size of a response. */
@@ -69,7 +87,9 @@ final class RangePieces implements PiecewiseMessage {
 
     @Override
     public CompletableFuture<ByteBuffer> next(byte[] reused) {
+        long asked = System.nanoTime();
         return rest.read(tail -> {
+            pieceBytes = nextPieceBytes(pieceBytes, System.nanoTime() - asked, size);
             try {
                 return encode(tail, ByteBuffer.wrap(reused));
             } catch (IOException wrongSize) {
@@ -81,7 +101,7 @@ final class RangePieces implements PiecewiseMessage {
     private ByteBuffer encode(RangeTail tail, ByteBuffer empty) throws IOException {
         ByteBuffer piece = start == null ? empty : append(empty, start);
         start = null;
-        while (piece.position() < RangeRest.PIECE_BYTES && tail.next()) {
+        while (piece.position() < pieceBytes && tail.next()) {
             piece = appendEntry(piece, tail);
         }
         if (tail.entries() == 0) {
@@ -91,14 +111,14 @@ final class RangePieces implements PiecewiseMessage {
         return piece.flip();
     }
 
-    private static ByteBuffer append(ByteBuffer before, RangeResponse fields) throws IOException {
+    private ByteBuffer append(ByteBuffer before, RangeResponse fields) throws IOException {
         ByteBuffer piece = withRoom(before, fields.getSerializedSize());
         fields.writeTo(outputAt(piece, piece.position()));
         return piece.position(piece.position() + fields.getSerializedSize());
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // a piece starts with its array
-    private static ByteBuffer appendEntry(ByteBuffer before, RangeTail entry) throws IOException {
+    private ByteBuffer appendEntry(ByteBuffer before, RangeTail entry) throws IOException {
         byte[] key = entry.key();
         VersionInfo info = entry.info();
         int fields = fieldsSize(key, info);
@@ -119,10 +139,10 @@ final class RangePieces implements PiecewiseMessage {
     }
 
     /** A new array also holds later pieces that end with a somewhat larger entry. */
-    private static ByteBuffer withRoom(ByteBuffer piece, int bytes) {
+    private ByteBuffer withRoom(ByteBuffer piece, int bytes) {
         return bytes <= piece.remaining()
                 ? piece
-                : ByteBuffer.allocate(Math.max(piece.position(), RangeRest.PIECE_BYTES) + bytes + bytes / 8)
+                : ByteBuffer.allocate(Math.max(piece.position(), pieceBytes) + bytes + bytes / 8)
                         .put(piece.flip());
     }
 

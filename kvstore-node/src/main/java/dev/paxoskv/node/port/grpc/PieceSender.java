@@ -21,6 +21,9 @@ final class PieceSender {
     /** The source of a message delays compaction. So after this time, the rest goes into the memory that the answer has reserved. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    /** Netty would round the size of a whole piece up by a quarter. */
+    private static final int BUFFER_BYTES = 64 << 10;
+
     private static final int PREFIX_BYTES = 5;
     private static final byte[] NO_ARRAY = {};
 
@@ -100,7 +103,10 @@ final class PieceSender {
         missing -= bytes;
         isReading = false;
         if (buffers) {
-            var _ = output.write(channel.alloc().ioBuffer(bytes).writeBytes(array, 0, bytes));
+            for (int at = 0; at < bytes; at += BUFFER_BYTES) {
+                int length = Math.min(BUFFER_BYTES, bytes - at);
+                var _ = output.write(channel.alloc().ioBuffer(length).writeBytes(array, at, length));
+            }
             free.add(array);
         } else {
             var _ = output.write(Unpooled.wrappedBuffer(array).slice(0, bytes)).addListener(written -> {
