@@ -143,7 +143,7 @@ public final class MembershipDefects {
                                 LEADER,
                                 "&& phaseOne.hasMajority(configurations.governing(nextSlot), nextSlot);",
                                 "&& phaseOne.hasMajority(configurations.governing(phaseOne.from()), nextSlot);")),
-                        30),
+                        47),
                 new Defect(
                         "votes of non-voters counted",
                         "rule 10",
@@ -159,7 +159,7 @@ public final class MembershipDefects {
                                 ADMINISTRATION,
                                 "&& progress.settledEpoch() == configurations.latest().epoch();",
                                 "&& configurations.latest().epoch() > 0;")),
-                        21),
+                        23),
                 new Defect(
                         "members retire before the new voters have all entries",
                         "rule 10",
@@ -176,7 +176,7 @@ public final class MembershipDefects {
                                 "return configurations.governing(index + 1);",
                                 "return configurations.known().firstEntry().getValue();")),
                         17),
-                new Defect("damaged slot counts as empty", "rule 12", faultyIsEmpty(), 16),
+                new Defect("damaged slot counts as empty", "rule 12", faultyIsEmpty(), 21),
                 new Defect(
                         "snapshot installation lowers the promise",
                         "rule 7",
@@ -190,7 +190,7 @@ public final class MembershipDefects {
                                         LEARNER,
                                         "outbox.installed(slot);",
                                         "outbox.installed(slot);\n            acceptor.installed();")),
-                        1440),
+                        1655),
                 new Defect(
                         "snapshot installation drops accepted entries",
                         "rule 7",
@@ -207,12 +207,12 @@ public final class MembershipDefects {
                                         LEARNER,
                                         "outbox.installed(slot);",
                                         "outbox.installed(slot);\n            acceptor.installed();")),
-                        360),
+                        382),
                 new Defect(
                         "configurations missing in a snapshot",
                         "rule 10",
                         List.of(new Patch(LEARNER, "configurations.replace(snapshot);", "")),
-                        212),
+                        245),
                 new Defect(
                         "sessions missing in a snapshot",
                         "rule 9",

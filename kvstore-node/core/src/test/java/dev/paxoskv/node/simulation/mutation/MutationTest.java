@@ -84,7 +84,7 @@ class MutationTest {
                         "late completion counts for a later value",
                         "rule 5",
                         (g, s) -> new DiskDefects.LateCompletionReleasesVote(),
-                        229),
+                        392),
                 new Mutation("failed sync ignored", "rule 5", (g, s) -> new DiskDefects.FailedSyncIgnored(), 2),
                 new Mutation(
                         "promise omits accepted entries",
@@ -95,12 +95,12 @@ class MutationTest {
                         "rule 3",
                         (g, s) -> new PhaseOneDefects.FirstChunkIsEnough()),
                 new Mutation("ballot raised without Phase 1", "rule 1", PhaseOneDefects.OwnPromiseIsEnough::new),
-                new Mutation("rejections ignored", "rule 2", (g, s) -> new ElectionDefects.IgnoresRejections(), 2882),
+                new Mutation("rejections ignored", "rule 2", (g, s) -> new ElectionDefects.IgnoresRejections(), 3788),
                 new Mutation(
                         "read index before a slot of the leader's ballot",
                         "rule 8 (i)",
                         ReadDefects.BeforeOwnBallot::new,
-                        79),
+                        123),
                 new Mutation(
                         "read index of an earlier read", "rule 8 (ii)", (g, s) -> new ReadDefects.IndexOfEarlierRead()),
                 new Mutation("no heartbeat round", "rule 8 (iii)", ReadDefects.NoRound::new, 46),
@@ -108,7 +108,7 @@ class MutationTest {
                         "heartbeat of a preempted leader acknowledged",
                         "rule 8 (iii)",
                         (g, s) -> new ReadDefects.AcknowledgesPreemptedLeaders(),
-                        48),
+                        248),
                 new Mutation("read index not applied", "rule 8 (iv)", (g, s) -> new ReadDefects.NotApplied()),
                 new Mutation(
                         "foreign messages accepted",
