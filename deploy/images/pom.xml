@@ -14,14 +14,14 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.paxoskv</groupId>
   <artifactId>paxoskv-images</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <name>PaxosKV images</name>
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <base>docker.io/library/eclipse-temurin:25-jre@sha256:4ed132f6832e9804b123e89a849a7b4502756ae64a4ee08ebab939d9d5d0a9fa</base>
     <repository>ghcr.io/paxoskv</repository>
-    <tag>0.3.0</tag>
+    <tag>0.4.0</tag>
     <platform>amd64</platform>
   </properties>
 

@@ -24,7 +24,7 @@ final class OldMembers {
     private static final int AFTER_FIFTH_RELEASE = Integer.MAX_VALUE;
 
     /** The minor version of this build. Members that report it count as current. */
-    static final int OWN_MINOR = 3;
+    static final int OWN_MINOR = 4;
 
     /** The starts of the keys of {@code spec.config} that each release has added, with hyphens in place of dots. */
     private static final Map<Integer, Pattern> ADDED_KEYS = Map.of(
@@ -51,22 +51,18 @@ final class OldMembers {
 
     /** Returns the warning; empty if the members that answer obey the whole spec. */
     static Optional<String> warning(PaxosKVClusterSpec spec, Collection<AdminWire.Status> members) {
-        return warning(spec, members, OWN_MINOR);
-    }
-
-    static Optional<String> warning(PaxosKVClusterSpec spec, Collection<AdminWire.Status> members, int ownMinor) {
         // the level is that of the cluster, and a member that lags reports an older one
         OptionalInt level = members.stream()
                 .filter(member -> member.ready() && member.version().startsWith("0.1."))
                 .mapToInt(AdminWire.Status::featureLevel)
                 .max();
-        int minor = IntStream.range(1, ownMinor)
+        int minor = IntStream.range(1, OWN_MINOR)
                 .filter(older -> members.stream()
                         .anyMatch(member -> member.ready() && member.version().startsWith("0." + older + ".")))
                 .findFirst()
-                .orElse(ownMinor);
+                .orElse(OWN_MINOR);
         int oldest =
-                minor == ownMinor ? AFTER_FIFTH_RELEASE : level.orElse(minor == 2 ? FOURTH_RELEASE : FIFTH_RELEASE);
+                minor == OWN_MINOR ? AFTER_FIFTH_RELEASE : level.orElse(minor == 2 ? FOURTH_RELEASE : FIFTH_RELEASE);
         List<String> ignored = Stream.concat(settings(spec), config(spec))
                 .filter(setting -> setting.isUsed() && oldest < setting.level())
                 .map(setting -> "spec." + setting.name())
@@ -74,7 +70,7 @@ final class OldMembers {
         return ignored.isEmpty()
                 ? Optional.empty()
                 : Optional.of("members are too old to obey " + String.join(", ", ignored) + ": set spec.version to "
-                        + IntStream.rangeClosed(minor + 1, ownMinor)
+                        + IntStream.rangeClosed(minor + 1, OWN_MINOR)
                                 .mapToObj(next -> "0." + next + ".x")
                                 .collect(Collectors.joining(", and then to ")));
     }

@@ -77,9 +77,7 @@ class OldMembersTest {
         assertThat(keys).contains("alpha", "login.ttl", "peer-tls.key-file").allSatisfy(key -> {
             PaxosKVClusterSpec spec =
                     Serialization.unmarshal("---\nconfig: {" + key + ": x}", PaxosKVClusterSpec.class);
-            assertThat(OldMembers.warning(spec, members, 4).isEmpty())
-                    .as(key)
-                    .isEqualTo(known.contains("paxoskv." + key));
+            assertThat(OldMembers.warning(spec, members).isEmpty()).as(key).isEqualTo(known.contains("paxoskv." + key));
         });
     }
 
@@ -88,7 +86,7 @@ class OldMembersTest {
         assertThat(BuildVersion.VERSION).as("OldMembers.OWN_MINOR").startsWith("0." + OldMembers.OWN_MINOR + ".");
         PaxosKVClusterSpec spec =
                 Serialization.unmarshal("---\nconfig: {storage.compare-interval: 1h}", PaxosKVClusterSpec.class);
-        assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, "0.2.0", 11)), 4)
+        assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, "0.2.0", 11)))
                         .orElseThrow())
                 .endsWith("to 0.3.x, and then to 0.4.x");
         assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, BuildVersion.FULL, 11))))
