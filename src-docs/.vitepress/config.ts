@@ -34,6 +34,14 @@ export default defineConfig({
         detailedView: true,
         miniSearch: {
           searchOptions: {
+            // Of a pasted line, only the start of the message counts: not the fields of gRPC, REST or a log before it.
+            tokenize: (query: string): string[] =>
+              query
+                .replace(/^.*(desc = |"detail":|(WARN|ERROR) +\[.*?\])/, '')
+                .replace(/(https?:\/\/)?\d+(\.\d+){3}:\d+/g, '')
+                .split(/[\s\p{P}]+/u)
+                .filter(Boolean)
+                .slice(0, 24),
             // Only the last word may be unfinished. Otherwise the word "a" would match most others.
             prefix: (_word: string, index: number, words: string[]): boolean => index === words.length - 1,
             // A pasted error should find its remedy before the reference, and before headings that share one of its words.

@@ -15,7 +15,7 @@ class QuotedMessagesTest {
     private static final Path PAGE = Path.of("..", "src-docs", "operations", "troubleshooting.md");
     private static final Path BUILD_SCRIPT = Path.of("..", ".mvn", "find-jdk.sh");
 
-    /** What the operating system, Go's standard library and grpc-go print. */
+    /** What the operating system, curl, etcd's tools and the libraries of clients print. */
     private static final List<String> FOREIGN_MESSAGES = List.of(
             "Address already in use",
             "Too many open files",
@@ -26,6 +26,26 @@ class QuotedMessagesTest {
             "authentication handshake failed",
             "error reading server preface",
             "stream terminated by RST_STREAM",
+            "is unhealthy: failed to commit proposal",
+            "expired or revoked",
+            "Active Alarm(s): NOSPACE",
+            "Failed to connect to",
+            "Couldn't connect to server",
+            "error reading from server: read tcp",
+            "connection timed out",
+            "Empty reply from server",
+            "SSL certificate problem: unable to get local issuer certificate",
+            "CERTIFICATE_VERIFY_FAILED",
+            "PKIX path building failed:",
+            "unable to find valid certification path to requested target",
+            "no alternative certificate subject name matches target host name",
+            "x509: certificate is valid for",
+            "x509: certificate is not valid for any names",
+            "tls: first record does not look like a TLS handshake",
+            "SSL routines::wrong version number",
+            "panic: failed to open database",
+            "invalid database",
+            "client: etcd cluster is unavailable or misconfigured",
             "too_many_pings",
             "trying to send message larger than max");
 
