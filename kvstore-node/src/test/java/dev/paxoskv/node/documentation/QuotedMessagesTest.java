@@ -46,6 +46,11 @@ class QuotedMessagesTest {
             "panic: failed to open database",
             "invalid database",
             "client: etcd cluster is unavailable or misconfigured",
+            "[-]etcd failed: reason withheld",
+            "Timeout: Too large resource version",
+            "demoted self because DCS is not accessible and I was a leader",
+            "demoted self because failed to update leader lock in DCS",
+            "io.grpc.StatusRuntimeException: UNAVAILABLE: io exception",
             "too_many_pings",
             "trying to send message larger than max");
 
