@@ -46,7 +46,11 @@ export default defineConfig({
             prefix: (_word: string, index: number, words: string[]): boolean => index === words.length - 1,
             // A pasted error should find its remedy before the reference, and before headings that share one of its words.
             boost: { title: 1.5, text: 1, titles: 0.5 },
-            boostDocument: (url: string): number => (url.includes('/troubleshooting.') ? 2 : /internals|changelog/.test(url) ? 0.6 : 1),
+            boostDocument: (url: string): number => {
+              if (url.includes('/troubleshooting.')) return 2;
+              if (url.includes('/kubernetes-troubleshooting.')) return 1.5;
+              return /internals|changelog/.test(url) ? 0.6 : 1;
+            },
           },
         },
       },
