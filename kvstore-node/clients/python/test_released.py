@@ -17,12 +17,15 @@ EXPORTED = """
     Unavailable Compare Delete Get Lease Member OperationResult Put Status TxnResult
     Diff Difference Match RevertResult
     LeaseLost PrefixCopy RenewedLease Watch
+    opening
 """.split()
 
 OTHER_NAMES = """
     DEFAULT_ENDPOINT DEFAULT_URL LOCK_WAIT RETRY_PAUSE Result Text Value WATCH_TIMEOUT
     Change.key Client.endpoints Client.url Entry.key Entry.text Difference.key Match.key
     Lock.fence Lock.key Lock.loss PrefixCopy.failure PrefixCopy.revision RenewedLease.id RenewedLease.loss Watch.closed
+    Client.__aenter__ Client.__aexit__ PrefixCopy.__aenter__ PrefixCopy.__aexit__
+    RenewedLease.__aenter__ RenewedLease.__aexit__ Watch.__aenter__ Watch.__aexit__ Watch.__aiter__ Watch.__anext__
 """.split()
 
 # For each release, its functions with their arguments. A default of ... is not compared.
@@ -125,6 +128,10 @@ SIGNATURES = {
         Watch.close(self)
         Watch.is_stale(self)
         Watch.poll(self, timeout)
+    """,
+    "bdae0228": """
+        Change(revision, raw_key, entry, time=None, ends_revision=True, user=None, lease_expired=False)
+        Client(endpoints=..., timeout=30.0, *, exactly_once=False)
     """,
 }
 

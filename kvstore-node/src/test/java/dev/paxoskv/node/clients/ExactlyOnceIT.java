@@ -169,7 +169,7 @@ class ExactlyOnceIT {
     @Test
     @Tag("full")
     void anOlderAndAMixedClusterRefuseTheOptionAndKeepServing() throws Exception {
-        Optional<Path> release = PreviousBuild.LATEST.launcher();
+        Optional<Path> release = PreviousBuild.FIFTH.launcher();
         assumeTrue(release.isPresent(), "skipped: needs the git history");
         try (TestCluster cluster = new TestCluster(3, directory)) {
             cluster.members().forEach(member -> member.process().launchedBy(release.get()));

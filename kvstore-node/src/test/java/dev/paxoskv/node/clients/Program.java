@@ -61,7 +61,7 @@ record Program(String name, Language language, boolean control, List<String> com
     /** Earlier clients cannot renew their token. */
     private static List<Program> released(Path directory) throws IOException {
         List<Program> controls = new ArrayList<>();
-        for (var release : Map.of(PYTHON_0_2, PreviousBuild.FOURTH, PYTHON_0_3, PreviousBuild.LATEST)
+        for (var release : Map.of(PYTHON_0_2, PreviousBuild.FOURTH, PYTHON_0_3, PreviousBuild.FIFTH)
                 .entrySet()) {
             Path home = Files.createDirectories(directory.resolve(release.getKey()));
             String extract = "git show $0:kvstore-node/clients/python/paxoskv.py >\"$1/paxoskv.py\"";
@@ -78,7 +78,7 @@ record Program(String name, Language language, boolean control, List<String> com
     private static List<Program> releasedJava() throws IOException {
         List<Program> controls = new ArrayList<>();
         try {
-            for (var release : Map.of(JAVA_0_2, PreviousBuild.FOURTH, JAVA_0_3, PreviousBuild.LATEST)
+            for (var release : Map.of(JAVA_0_2, PreviousBuild.FOURTH, JAVA_0_3, PreviousBuild.FIFTH)
                     .entrySet()) {
                 release.getValue()
                         .launcher()

@@ -45,6 +45,11 @@ class UpgradeIT {
     }
 
     @Test
+    void noRequestFailsDuringAnUpgradeFromTheFifthRelease() throws Exception {
+        upgradeFrom(PreviousBuild.FIFTH, this::assertCommandLineWorks);
+    }
+
+    @Test
     void noRequestFailsDuringAnUpgradeFromTheFourthRelease() throws Exception {
         upgradeFrom(PreviousBuild.FOURTH, this::assertCommandLineWorks);
     }

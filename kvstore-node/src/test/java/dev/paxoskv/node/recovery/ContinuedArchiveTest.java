@@ -35,7 +35,9 @@ class ContinuedArchiveTest {
         "04b18252, false",
         "04b18252, true",
         "039cfb60, false",
-        "039cfb60, true"
+        "039cfb60, true",
+        "bdae0228, false",
+        "bdae0228, true"
     })
     void newWritesAreReplayedOnTheOldSnapshot(String commit, boolean inBucket, @TempDir Path directory)
             throws Exception {

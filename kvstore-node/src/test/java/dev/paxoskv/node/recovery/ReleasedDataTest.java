@@ -15,12 +15,16 @@ import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.auth.TokenOptions;
 import dev.paxoskv.node.statemachine.AuthState;
+import dev.paxoskv.node.statemachine.Author;
+import dev.paxoskv.node.statemachine.CutoverState;
 import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.command.Survey;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageOptions;
@@ -39,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The data directories and snapshots that releases have written open whole. The expected content is what the release itself
- * reported: all keys at each revision, and the leases, users, roles, quotas and classes.
+ * reported: all keys at each revision, and the leases, users, roles, quotas, classes and authors.
  */
 @Tag("ci")
 class ReleasedDataTest {
@@ -123,7 +127,12 @@ class ReleasedDataTest {
         "039cfb60, snapshot, saved-snapshot, snapshot.json",
         "039cfb60, archive, archive, data.json",
         "039cfb60, snapshot, from-etcd/snapshot, from-etcd/data.json",
-        "039cfb60, archive, from-etcd/archive, from-etcd/data.json"
+        "039cfb60, archive, from-etcd/archive, from-etcd/data.json",
+        "bdae0228, snapshot, saved-snapshot, snapshot.json",
+        "bdae0228, archive, archive, data.json",
+        "bdae0228, snapshot, from-etcd/snapshot, from-etcd/data.json",
+        "bdae0228, archive, from-etcd/archive, from-etcd/data.json",
+        "bdae0228, snapshot, from-etcd/live-snapshot, from-etcd/data.json"
     })
     void newerFormatsRestoreWhole(String commit, String command, String source, String content) throws Exception {
         new Release(commit).unpackData(directory);
@@ -131,7 +140,14 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"04b18252, snapshot", "04b18252, archive", "039cfb60, snapshot", "039cfb60, archive"})
+    @CsvSource({
+        "04b18252, snapshot",
+        "04b18252, archive",
+        "039cfb60, snapshot",
+        "039cfb60, archive",
+        "bdae0228, snapshot",
+        "bdae0228, archive"
+    })
     void encryptedBackupsWithAllFeaturesRestoreWhole(String commit, String kind) throws Exception {
         new Release(commit).unpackData(directory);
         Path restored =
@@ -140,7 +156,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"04b18252", "039cfb60"})
+    @CsvSource({"04b18252", "039cfb60", "bdae0228"})
     void dataDirectoryWithAllFeaturesOpensWhole(String commit) throws Exception {
         new Release(commit).unpackData(directory);
         JsonNode expected = recorded("features/configuration.json");
@@ -160,18 +176,103 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"039cfb60, following, FOLLOWING", "039cfb60, live, LIVE"})
-    void copyOfAnEtcdOpensWholeAndInItsPhase(String commit, String data, Phase phase) throws Exception {
+    @CsvSource({
+        "039cfb60, following, FOLLOWING, 15",
+        "039cfb60, live, LIVE, 15",
+        "bdae0228, following, FOLLOWING, 16",
+        "bdae0228, live, LIVE, 16",
+        "bdae0228, complete, LIVE, 16"
+    })
+    void copyOfAnEtcdOpensWholeAndInItsPhase(String commit, String data, Phase phase, int level) throws Exception {
         new Release(commit).unpackData(directory);
         try (SingleNode node = new SingleNode(directory.resolve("from-etcd/" + data))) {
             assertContent(node, recorded("from-etcd/data.json"));
-            assertThat(node.configuration().featureLevel()).isEqualTo(15);
+            assertThat(node.configuration().featureLevel()).isEqualTo(level);
             FollowState state = node.read().follow();
             assertThat(state.phase()).isEqualTo(phase);
             assertThat(state.hasFailed()).isFalse();
             assertThat(Long.toUnsignedString(state.source()))
                     .isEqualTo(recorded("from-etcd/source.json").asText());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bdae0228, live, true", "bdae0228, complete, false"})
+    void copyOfAnEtcdRemembersItsCutover(String commit, String data, boolean holdsLeases) throws Exception {
+        new Release(commit).unpackData(directory);
+        try (SingleNode node = new SingleNode(directory.resolve("from-etcd/" + data))) {
+            CutoverState cutover = node.read().follow().cutover();
+            assertThat(cutover.holdsLeases()).isEqualTo(holdsLeases);
+            assertThat(cutover.disarmed()).isFalse();
+            assertThat(cutover.mostPuts()).isOne();
+            assertThat(cutover.survey().members())
+                    .flatMap(Survey.Member::clientUrls)
+                    .containsExactly(recorded("from-etcd/source-url.json").asText());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bdae0228, stopped, 1, in-checkpoint",
+        "bdae0228, data, 2, in-checkpoint",
+        "bdae0228, data, 2, in-journal"
+    })
+    void fenceHoldsAndRetriesGetTheirFirstResults(String commit, String data, long fence, String session)
+            throws Exception {
+        new Release(commit).unpackData(directory);
+        try (SingleNode node = new SingleNode(directory.resolve("sessions/" + data))) {
+            assertThat(node.configuration().featureLevel()).isEqualTo(17);
+            assertThat(node.read().fence()).isEqualTo(fence);
+            assertThat(node.write(asRoot(Operation.Put.of(COLOR, COLOR))))
+                    .isEqualTo(new Reply.Failure(ErrorCode.FENCED, node.read().revision()));
+            node.write(asRoot(new Operation.SetFence(fence, false)));
+            session(node, session).assertContinues();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource("bdae0228")
+    void dataDirectoryWithSessionsOpensWholeWithItsAuthors(String commit) throws Exception {
+        new Release(commit).unpackData(directory);
+        try (SingleNode node = new SingleNode(directory.resolve("sessions/data"))) {
+            assertContent(node, recorded("sessions/data.json"));
+            assertAuthors(node.read());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bdae0228, snapshot, snapshot", "bdae0228, snapshot, saved-snapshot", "bdae0228, archive, archive"})
+    void restoreKeepsTheAuthorsAndEndsTheSessionsAndTheFence(String commit, String command, String source)
+            throws Exception {
+        new Release(commit).unpackData(directory);
+        Path restored = restore(command, "sessions/" + source);
+        try (SingleNode node = new SingleNode(restored)) {
+            assertAuthors(node.read());
+            session(node, "in-checkpoint").assertEnded();
+            session(node, "in-journal").assertEnded();
+        }
+        assertWritableAfterRestart(restored, recorded("sessions/data.json"));
+    }
+
+    private RecordedSession session(SingleNode node, String name) throws IOException {
+        return new RecordedSession(node, name, recorded("sessions/" + name + ".json"));
+    }
+
+    private void assertAuthors(ReadView view) throws IOException {
+        JsonNode revisions = recorded("sessions/authors.json");
+        assertThat(revisions.findValuesAsText("user")).contains("root", "app");
+        assertThat(revisions.findValuesAsText("lease_expired")).contains("true");
+        for (JsonNode each : revisions) {
+            assertThat(view.authorOf(each.get("revision").asLong()))
+                    .as("%s", each)
+                    .isEqualTo(new Author(
+                            each.path("user").textValue(),
+                            each.path("lease_expired").asBoolean()));
+        }
+    }
+
+    private static Operation asRoot(Operation operation) {
+        return new Operation.OnBehalf(Principal.ofCertificate(AuthState.ROOT), operation);
     }
 
     private Path restore(String command, String source, String... options) {
@@ -225,9 +326,7 @@ class ReleasedDataTest {
         try (SingleNode node = new SingleNode(data)) {
             assertContent(node, expected);
             assertPasswordWorks(node.read());
-            Principal root = new Principal(AuthState.ROOT, Principal.CERTIFICATE);
-            assertThat(node.write(new Operation.OnBehalf(root, Operation.Put.of(COLOR, COLOR)))
-                            .revision())
+            assertThat(node.write(asRoot(Operation.Put.of(COLOR, COLOR))).revision())
                     .isEqualTo(expected.get("revision").asLong() + 1);
         }
     }

@@ -11,6 +11,7 @@ import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.LeaseGrpc;
 import dev.paxoskv.etcd.LockGrpc;
 import dev.paxoskv.etcd.MaintenanceGrpc;
+import dev.paxoskv.etcd.SessionsGrpc;
 import dev.paxoskv.etcd.WatchGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
@@ -40,6 +41,7 @@ final class GrpcNames {
             AuthGrpc.getServiceDescriptor(),
             LockGrpc.getServiceDescriptor(),
             ElectionGrpc.getServiceDescriptor(),
+            SessionsGrpc.getServiceDescriptor(),
             HealthGrpc.getServiceDescriptor());
 
     /** A release declared these fields in another way, with the same bytes on the network. */
