@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.PeerList;
+import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -31,6 +32,7 @@ public final class IntroductionCodec {
                 .setName(asker.name())
                 .setLabel(asker.label())
                 .addAllList(lines(asker.list()))
+                .setVersionMax(asker.version())
                 .build();
     }
 
@@ -42,6 +44,7 @@ public final class IntroductionCodec {
                 .setLabel(introduction.label())
                 .addAllList(lines(introduction.list()))
                 .setPledgedTo(introduction.pledgedTo().value())
+                .setVersionMax(introduction.version())
                 .setServes(introduction.serves())
                 .setReplacedCluster(StandingCodec.encode(introduction.replaced()));
         Membership membership = introduction.membership();
@@ -58,7 +61,8 @@ public final class IntroductionCodec {
      * @throws MalformedException if it is malformed
      */
     public static Introduction decode(IdentifyRequest in) {
-        return introduction(in.getMemberId(), in.getName(), in.getLabel(), in.getListList(), null, 0);
+        return introduction(in.getMemberId(), in.getName(), in.getLabel(), in.getListList(), null, 0)
+                .withVersion(version(in.getVersionMax()));
     }
 
     /**
@@ -74,6 +78,7 @@ public final class IntroductionCodec {
                         in.getListList(),
                         membership(in),
                         in.getPledgedTo())
+                .withVersion(version(in.getVersionMax()))
                 .running(in.getServes(), StandingCodec.cluster(in.getReplacedCluster()));
     }
 
@@ -156,6 +161,11 @@ public final class IntroductionCodec {
         } catch (IllegalArgumentException contradictory) {
             throw new MalformedException(String.valueOf(contradictory.getMessage()), contradictory);
         }
+    }
+
+    /** Nodes before 0.4.0 send none, and may be of any release. */
+    private static int version(int sent) {
+        return Math.max(sent, Envelope.OLDEST_VERSION);
     }
 
     /** Old versions do not send names. */

@@ -23,7 +23,7 @@ final class PackageTable {
             entry("paxos.model", Set.of("feature")),
             entry("paxos.message", Set.of("paxos.model", "feature")),
             entry("paxos", Set.of("paxos.model", "paxos.message", "feature")),
-            entry("paxos.formation", Set.of("paxos.model")),
+            entry("paxos.formation", Set.of("paxos.model", "feature")),
             entry("paxos.standing", Set.of("paxos.model", "paxos.formation")),
             entry("paxos.preference", Set.of("paxos.model")),
             entry("paxos.session", Set.of("paxos.model", "paxos.message", "paxos")),

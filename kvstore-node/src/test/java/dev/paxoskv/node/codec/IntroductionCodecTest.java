@@ -66,9 +66,11 @@ class IntroductionCodecTest {
                 .toBuilder()
                 .clearName()
                 .clearConfiguration()
+                .clearVersionMax()
                 .build();
         assertThat(IntroductionCodec.decode(old))
-                .isEqualTo(new Introduction(new MemberId(-1), "n7", 7, LIST, Membership.of(GENESIS), MemberId.NONE));
+                .isEqualTo(new Introduction(new MemberId(-1), "n7", 7, LIST, Membership.of(GENESIS), MemberId.NONE)
+                        .withVersion(1));
     }
 
     @Test

@@ -31,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
 class FormationRunnerTest {
@@ -57,6 +59,22 @@ class FormationRunnerTest {
                     .containsExactly(new MemberId(1), new MemberId(2), new MemberId(3));
         }
         assertThat(stored).hasSize(3).containsOnly(stored.getFirst());
+    }
+
+    /** Version 0 is on the wire what a node before 0.4.0 sends. */
+    @ParameterizedTest
+    @CsvSource({"17, 11", "0, 1"})
+    void theLevelNeedsOnlyTheFirstAnswerOfAFounder(int version, int level) throws Exception {
+        PeerList list = list(3);
+        List<Genesis> stored = new CopyOnWriteArrayList<>();
+        FormationRunner neverRuns = runner(3, list, stored);
+        nodes.getLast()
+                .endpoint
+                .serveIdentity(asker -> neverRuns.introduce(asker).withVersion(version));
+        for (var run : List.of(run(runner(1, list, stored)), run(runner(2, list, stored)))) {
+            assertThat(run.get(1, TimeUnit.MINUTES).orElseThrow().latest().featureLevel())
+                    .isEqualTo(level);
+        }
     }
 
     @Test

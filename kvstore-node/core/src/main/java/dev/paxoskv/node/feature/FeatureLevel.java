@@ -52,6 +52,14 @@ public enum FeatureLevel {
         return all[all.length - 1];
     }
 
+    /**
+     * Returns the level that a cluster reaches by itself. A higher one starts with the first use of its feature, so that older
+     * versions can read the snapshots and the log until then.
+     */
+    public static FeatureLevel automatic() {
+        return STAMPS;
+    }
+
     public int number() {
         return number;
     }

@@ -2,12 +2,14 @@ package dev.paxoskv.node.paxos.formation;
 
 import static dev.paxoskv.node.paxos.formation.ListedPeer.withHost;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,16 +50,29 @@ final class GenesisMaker {
             Introduction answer = answers.get(line.label());
             members.add(answer == null ? own(line) : other(answer, line));
         }
-        return Optional.of(genesis(cluster, members));
+        return Optional.of(genesis(cluster, members, firstLevel(answers.values())));
+    }
+
+    /**
+     * A leader raises the level only while all members answer, so a founder that fails at once would keep it low. A single
+     * founder waits for nobody. It starts at the base level, which tells its cluster from a {@linkplain Genesis#isRestored
+     * restored} one.
+     */
+    private static int firstLevel(Collection<Introduction> otherFounders) {
+        return otherFounders.stream()
+                .mapToInt(founder ->
+                        Math.min(founder.version(), FeatureLevel.automatic().number()))
+                .min()
+                .orElse(Configuration.BASE_LEVEL);
     }
 
     /** Returns the genesis of a cluster with only this node. */
     Genesis alone(ClusterId cluster) {
-        return genesis(cluster, List.of(own(plan.own())));
+        return genesis(cluster, List.of(own(plan.own())), firstLevel(List.of()));
     }
 
-    private Genesis genesis(ClusterId cluster, List<Member> members) {
-        return new Genesis(cluster, plan.alpha(), new Configuration(1, members));
+    private Genesis genesis(ClusterId cluster, List<Member> members, int featureLevel) {
+        return new Genesis(cluster, plan.alpha(), new Configuration(1, members, List.of(), featureLevel));
     }
 
     private Member own(ListedPeer agreed) {

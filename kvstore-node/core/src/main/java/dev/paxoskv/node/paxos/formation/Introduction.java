@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos.formation;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param pledgedTo the coordinator that it waits for; none if it is the coordinator or has stored a genesis
  * @param serves whether it is ready for clients; false if its version does not say so
  * @param replaced the cluster that its own replaces, if it knows one
+ * @param version a protocol version that it supports: its newest, or the oldest of all if it names none
  */
 public record Introduction(
         MemberId member,
@@ -30,7 +32,8 @@ public record Introduction(
         @Nullable Membership membership,
         MemberId pledgedTo,
         boolean serves,
-        @Nullable ClusterId replaced) {
+        @Nullable ClusterId replaced,
+        int version) {
     /** Creates an introduction with what the formation knows. */
     public Introduction(
             MemberId member,
@@ -39,12 +42,26 @@ public record Introduction(
             PeerList list,
             @Nullable Membership membership,
             MemberId pledgedTo) {
-        this(member, name, label, list, membership, pledgedTo, false, null);
+        this(
+                member,
+                name,
+                label,
+                list,
+                membership,
+                pledgedTo,
+                false,
+                null,
+                FeatureLevel.newest().number());
     }
 
     /** Returns this introduction with what only a running member knows. */
     public Introduction running(boolean isReady, @Nullable ClusterId lost) {
-        return new Introduction(member, name, label, list, membership, pledgedTo, isReady, lost);
+        return new Introduction(member, name, label, list, membership, pledgedTo, isReady, lost, version);
+    }
+
+    /** Returns this introduction for a node with another protocol version than that of this build. */
+    public Introduction withVersion(int supported) {
+        return new Introduction(member, name, label, list, membership, pledgedTo, serves, replaced, supported);
     }
 
     /**
@@ -79,7 +96,7 @@ public record Introduction(
      * coordinator.
      */
     public Introduction asStranger() {
-        return new Introduction(member, name, 0, list, membership, pledgedTo);
+        return new Introduction(member, name, 0, list, membership, pledgedTo).withVersion(version);
     }
 
     /** The node's peer address: that of its own line of the list. */

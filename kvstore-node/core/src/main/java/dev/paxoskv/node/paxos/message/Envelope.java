@@ -19,11 +19,8 @@ public record Envelope(ClusterId cluster, MemberId from, MemberId to, int versio
     /** The protocol version of this build. */
     public static final int PROTOCOL_VERSION = FeatureLevel.newest().number();
 
-    /**
-     * The feature level that a cluster reaches by itself. A higher one starts with the first use of its feature, so that older
-     * versions can read the snapshots and the log until then.
-     */
-    public static final int AUTOMATIC_LEVEL = FeatureLevel.STAMPS.number();
+    /** The number of {@link FeatureLevel#automatic}. */
+    public static final int AUTOMATIC_LEVEL = FeatureLevel.automatic().number();
 
     /** The oldest supported protocol version. */
     public static final int OLDEST_VERSION = FeatureLevel.BASE.number();

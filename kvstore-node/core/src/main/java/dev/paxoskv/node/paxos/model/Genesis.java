@@ -24,6 +24,15 @@ public record Genesis(ClusterId cluster, int alpha, Configuration configuration)
         }
     }
 
+    /**
+     * Whether the cluster began with the data of another one. It then has a single first voter, and continues the epochs of
+     * its source or, if that is an etcd, starts above the base level.
+     */
+    public boolean isRestored() {
+        return configuration.epoch() > 1
+                || (configuration.voters().size() == 1 && configuration.featureLevel() > Configuration.BASE_LEVEL);
+    }
+
     /** The binary format. */
     public byte[] encoded() {
         byte[] body = ConfigurationEncoding.encode(configuration);

@@ -5,7 +5,6 @@ import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.model.ClusterId;
-import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.OtherClusters.Rival;
@@ -99,7 +98,7 @@ record Meeting(
 
     /** A restore continues the epochs of its snapshot, so an ancestor has begun with a lower one. */
     boolean isSibling() {
-        return isRestored(theirs)
+        return theirs.genesis().isRestored()
                 && theirs.genesis().configuration().epoch()
                         == own.genesis().configuration().epoch();
     }
@@ -119,11 +118,6 @@ record Meeting(
                 .member(self.member())
                 .map(Member::peerAddress)
                 .orElse(plan.own().peer());
-    }
-
-    static boolean isRestored(Membership cluster) {
-        Configuration first = cluster.genesis().configuration();
-        return first.epoch() > 1 || first.featureLevel() > Configuration.BASE_LEVEL;
     }
 
     static List<String> without(Stream<String> addresses, String address) {

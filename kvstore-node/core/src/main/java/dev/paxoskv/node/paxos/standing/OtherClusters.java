@@ -209,7 +209,7 @@ public final class OtherClusters {
         return !hasQuorum
                         && meeting.isInPlaceOfMember()
                         && meeting.answer().serves()
-                        && Meeting.isRestored(meeting.theirs())
+                        && meeting.theirs().genesis().isRestored()
                 ? Optional.of(meeting.rival(Advice.leftOver(meeting.address(), meeting.cluster()), true))
                 : Optional.empty();
     }
@@ -218,7 +218,7 @@ public final class OtherClusters {
     private Optional<Rival> againstLone(Meeting meeting, List<MemberId> witnesses) {
         boolean serves = meeting.answer().serves();
         boolean isProven = serves && meeting.theirs().latest().isMajority(witnesses);
-        if (!Meeting.isRestored(meeting.own())) {
+        if (!meeting.own().genesis().isRestored()) {
             return meeting.memberInOwnPlace()
                     .filter(_ ->
                             serves || !withoutClaim.contains(meeting.theirs().genesis()))

@@ -21,6 +21,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
@@ -67,6 +68,22 @@ class FormationTest {
             formed += world.common().isPresent() ? 1 : 0;
         }
         assertThat(formed).isGreaterThan(SEEDS.length / 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 17, 1", "2, 17, 11", "3, 99, 11", "5, 11, 11", "5, 10, 10", "3, 1, 1"})
+    void severalFoundersStartAtTheLevelThatAllSupport(int size, int versionOfOne, int level) {
+        for (long seed : MEMBER_SEEDS) {
+            FormationWorld world = new FormationWorld(seed, size);
+            world.nodes().get(size / 2).version = versionOfOne;
+            run(world, seed, true, false);
+            heal(world);
+            Genesis genesis = world.common().orElseThrow();
+            assertThat(genesis.configuration().featureLevel())
+                    .as("seed %d", seed)
+                    .isEqualTo(level);
+            assertThat(genesis.isRestored()).as("seed %d", seed).isFalse();
+        }
     }
 
     @Test

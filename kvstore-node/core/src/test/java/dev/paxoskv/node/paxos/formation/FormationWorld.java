@@ -3,6 +3,7 @@ package dev.paxoskv.node.paxos.formation;
 import dev.paxoskv.node.paxos.formation.Formation.Question;
 import dev.paxoskv.node.paxos.formation.FormationPlan.Mode;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
+import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -43,6 +44,7 @@ final class FormationWorld {
         final Mode mode;
         final List<String> seeds;
         MemberId disk;
+        int version = Envelope.PROTOCOL_VERSION;
 
         @Nullable Membership membership;
 
@@ -299,7 +301,7 @@ final class FormationWorld {
             deliver(() -> process.silent(question));
             return;
         }
-        Introduction answer = asked.process.introduce(me);
+        Introduction answer = asked.process.introduce(me).withVersion(asked.version);
         deliver(() -> {
             if (asker.process == process) {
                 process.answered(question, answer).ifPresent(genesis -> asker.deciding = genesis);

@@ -58,15 +58,8 @@ class StandingTest {
         }
 
         Introduction introduction() {
-            return new Introduction(
-                    member.id,
-                    plan.name(),
-                    plan.label(),
-                    plan.list(),
-                    cluster,
-                    MemberId.NONE,
-                    serves,
-                    member.standing.others().replaced().orElse(null));
+            return new Introduction(member.id, plan.name(), plan.label(), plan.list(), cluster, MemberId.NONE)
+                    .running(serves, member.standing.others().replaced().orElse(null));
         }
 
         Node replacingOld() {
@@ -274,6 +267,15 @@ class StandingTest {
         assertThat(old.serving().ask(lone(1, 2).serving()))
                 .as("it reaches only its leader")
                 .isEmpty();
+    }
+
+    @Test
+    void aLeftoverGivesWayToAnImportButNotToSeveralFoundersAtTheSameLevel() {
+        Membership founded = cluster(8, new Configuration(1, voters(2).members(), List.of(), 11));
+        Membership imported = cluster(9, new Configuration(1, voters(1).members(), List.of(), 11));
+        Node old = new Node(3, 3, OLD);
+        assertThat(old.ask(new Node(1, 1, founded).serving())).isEmpty();
+        assertThat(old.ask(new Node(1, 1, imported).serving())).isPresent();
     }
 
     @Test
