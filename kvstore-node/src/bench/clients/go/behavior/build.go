@@ -14,7 +14,7 @@ import (
 var releases = map[string]string{
 	"0.2.0": "04b18252ec0df40f4624c27668b8d6da83d0203a",
 	"0.3.0": "039cfb607ce3ec98affaa5680982a2a5d0336fa8",
-	"0.4.0": "bdae022822beb1546e43e9d3ffb04e4d1d14ebae",
+	"0.4.0": "5c3beef8641f1f1105c1541deaedd3b57c6e34b4",
 }
 
 // A build is a program that can be a server.

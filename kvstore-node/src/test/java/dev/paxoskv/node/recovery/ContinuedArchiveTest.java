@@ -36,8 +36,8 @@ class ContinuedArchiveTest {
         "04b18252, true",
         "039cfb60, false",
         "039cfb60, true",
-        "bdae0228, false",
-        "bdae0228, true"
+        "5c3beef8, false",
+        "5c3beef8, true"
     })
     void newWritesAreReplayedOnTheOldSnapshot(String commit, boolean inBucket, @TempDir Path directory)
             throws Exception {
