@@ -163,7 +163,7 @@ public final class IntroductionCodec {
         }
     }
 
-    /** Nodes before 0.4.0 send none, and may be of any release. */
+    /** Nodes before 0.4 send none, and may be of any release. */
     private static int version(int sent) {
         return Math.max(sent, Envelope.OLDEST_VERSION);
     }

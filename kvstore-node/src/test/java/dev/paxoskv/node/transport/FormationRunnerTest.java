@@ -61,7 +61,7 @@ class FormationRunnerTest {
         assertThat(stored).hasSize(3).containsOnly(stored.getFirst());
     }
 
-    /** Version 0 is on the wire what a node before 0.4.0 sends. */
+    /** Version 0 is on the wire what a node before 0.4 sends. */
     @ParameterizedTest
     @CsvSource({"17, 11", "0, 1"})
     void theLevelNeedsOnlyTheFirstAnswerOfAFounder(int version, int level) throws Exception {
