@@ -40,6 +40,7 @@ import base64
 import difflib
 import functools
 import http.client
+import importlib
 import inspect
 import io
 import itertools
@@ -54,6 +55,7 @@ import re
 import select
 import socket
 import ssl
+import sys
 import threading
 import time
 import urllib.parse
@@ -1161,6 +1163,74 @@ def opening(
     return _Block(steps)
 
 
+# ===== _green.py
+
+def _gevent_has_patched(module: str) -> bool:
+    is_patched = getattr(sys.modules.get("gevent.monkey"), "is_module_patched", None)
+    return bool(is_patched and is_patched(module))
+
+
+def _current_hub() -> object:
+    """The event loop of gevent in this native thread, or None. A patched socket works only where it was made."""
+    return sys.modules["gevent"].get_hub() if _gevent_has_patched("socket") else None
+
+
+def _needs_greenlets() -> bool:
+    """After `patch_all(thread=False)`, which grequests calls, a new thread cannot share a socket with this one."""
+    return _gevent_has_patched("socket") and not _gevent_has_patched("threading")
+
+
+def _aside_in_hub(name: str, work: Callable[[], object]) -> None:
+    """Like `_aside`, for work whose sockets the caller also uses."""
+    if _needs_greenlets():
+        sys.modules["gevent"].spawn(work)
+    else:
+        _aside(name, work)
+
+
+def _queue_in_hub() -> queue.SimpleQueue[Any]:
+    """A queue on which the caller can wait for such work."""
+    return importlib.import_module("gevent.queue").Queue() if _needs_greenlets() else queue.SimpleQueue()
+
+
+class _Timer:
+    """Runs work in a new thread after a delay, if Python still starts threads. Unlike `Thread.start`, it never waits.
+
+    A worker of gunicorn applies the patches of gevent after its fork. A native thread that works meanwhile, or that
+    creates its hub together with the main thread, can deadlock the process. So the patches cancel the timer, and their
+    end starts it again, as a greenlet. The work must be safe to repeat.
+    """
+
+    def __init__(self, seconds: float, work: Callable[[], object]) -> None:
+        self._seconds = seconds
+        self._work = work
+        self._generation = 0
+        getattr(sys.modules.get("gevent.events"), "subscribers", []).append(self._on_gevent_event)
+
+    @staticmethod
+    def prepare() -> None:
+        """Loads the events of gevent before a fork, because an import in the fork hook could wait for a lock."""
+        if "gevent" in sys.modules:
+            with suppress(ImportError):
+                importlib.import_module("gevent.events")
+
+    def start(self) -> None:
+        with suppress(RuntimeError):
+            _thread.start_new_thread(self._run, (self._generation, time.sleep))  # patches may replace time.sleep
+
+    def _run(self, generation: int, sleep: Callable[[float], object]) -> None:
+        sleep(self._seconds)
+        if generation == self._generation:
+            self._work()
+
+    def _on_gevent_event(self, event: object) -> None:
+        events = sys.modules["gevent.events"]
+        if isinstance(event, events.GeventWillPatchAllEvent):
+            self._generation += 1
+        elif isinstance(event, events.GeventDidPatchAllEvent):
+            self.start()
+
+
 # ===== _environment.py
 
 _PREFIX = "PAXOSKV_"
@@ -1306,11 +1376,12 @@ def _now() -> float:
     return time.monotonic() if clock is None else time.clock_gettime(clock)
 
 
-@dataclass
+@dataclass(eq=False)
 class _Connection:
     link: _Link
     opened: float
     last_used: float
+    hub: object = field(default_factory=_current_hub)
 
     def is_usable(self, idle_limit: float) -> bool:
         now = _now()
@@ -1346,16 +1417,20 @@ class _Pool:
         return _Pool, (self._size,)
 
     def take(self, address: str, for_write: bool) -> _Connection | None:
-        """Removes the connection that was used last and is still usable."""
+        """Removes the connection that was used last and that this thread can still use."""
         idle_limit = _WRITE_IDLE_SECONDS if for_write else _READ_IDLE_SECONDS
-        while True:
+        hub = _current_hub()
+        for connection in reversed(self._idle.copy()):
+            if connection.hub is not hub:
+                continue
             try:
-                connection = self._idle.pop()
-            except IndexError:
-                return None
+                self._idle.remove(connection)
+            except ValueError:  # another thread was faster
+                continue
             if connection.link.address == address and connection.is_usable(idle_limit):
                 return connection
             connection.link.close()
+        return None
 
     def give(self, connection: _Connection) -> None:
         """Keeps a connection whose last response was read completely."""
@@ -1752,7 +1827,7 @@ class _Failover:
         self._unready: list[_Attempt] = []
         self._guard = threading.Lock()
         self._over = False
-        self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = queue.SimpleQueue()
+        self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = _queue_in_hub()
         self._failures: dict[tuple[int, str], Unavailable] = {}
         self._doubted: _Answer | None = None
         self._result: _Answer | Exception | None = None
@@ -1803,7 +1878,7 @@ class _Failover:
         if reused and request.meanwhile is None and not self._needs_probe(attempt):
             self._report(attempt, lambda: None if request.is_write else attempt.exchange(self._glance))
         else:
-            _aside("request", lambda: self._report(attempt, work))
+            _aside_in_hub("request", lambda: self._report(attempt, work))
 
     def _needs_probe(self, attempt: _Attempt) -> bool:
         routes = self._routes
@@ -3282,6 +3357,7 @@ class PrefixCopy(_AsyncExit):
         self._apply(next(updates))
         state.confirm()
         transport.at_shutdown.add(self.close)
+        _Timer.prepare()
         _FORKS.add_heir(self)
         _spawn("copy", lambda: self._follow(state, updates))
 
@@ -3338,8 +3414,7 @@ class PrefixCopy(_AsyncExit):
         if self._listening_thread == threading.get_ident():
             self._on_change = None  # it has forked, and would do so again in each child
             return  # another thread would keep that child from ending with sys.exit
-        with suppress(RuntimeError):  # without this thread, the first use resumes it
-            _thread.start_new_thread(_resume_later, (paused,))  # Thread.start would wait
+        _Timer(_RESUME_SECONDS, lambda: _resume_if_paused(paused)).start()
 
     def _resume(self) -> None:
         _FORKS.notice()
@@ -3402,8 +3477,7 @@ class PrefixCopy(_AsyncExit):
         self.close()
 
 
-def _resume_later(paused: list[Callable[[], None]]) -> None:
-    time.sleep(_RESUME_SECONDS)
+def _resume_if_paused(paused: list[Callable[[], None]]) -> None:
     with suppress(IndexError):  # a use has resumed it
         paused.pop()()
 

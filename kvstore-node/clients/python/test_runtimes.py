@@ -1,4 +1,4 @@
-"""Runs a program that forks and fails over. TEST_PYTHON names an interpreter that has gevent and eventlet."""
+"""Runs programs that fork and fail over. TEST_PYTHON names an interpreter that has gevent and eventlet."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from contextlib import suppress
 from pathlib import Path
@@ -20,7 +21,7 @@ from test_failover import LIMIT, WithMembers
 from test_following import put, started
 from test_operations import ok
 
-PROGRAM = Path(__file__).resolve().parents[2] / "src/test/resources/clients/forking.py"
+PROGRAMS = Path(__file__).resolve().parents[2] / "src/test/resources/clients"
 GREEN_PYTHON = os.environ.get("TEST_PYTHON", "")
 
 
@@ -39,6 +40,13 @@ class RuntimeTest(WithMembers):
             with self.subTest(runtime):
                 self.setUp()
                 self.check(GREEN_PYTHON, runtime)
+
+    @unittest.skipUnless(GREEN_PYTHON, "needs TEST_PYTHON")
+    def test_gevent_beside_native_threads(self) -> None:
+        self.all_answer(lambda *_: time.sleep(0.05))  # a socket needs its hub only if it must wait
+        for runtime in "thread-pool", "unpatched-threads":
+            with self.subTest(runtime):
+                self.run_program(GREEN_PYTHON, "native_threads.py", runtime)
 
     def test_a_listener_is_resumed_except_in_a_child_that_it_forks(self) -> None:
         def resumed_in_child() -> int:
@@ -63,9 +71,16 @@ class RuntimeTest(WithMembers):
         ids = itertools.count(1)
         self.node.revision = 9
         self.all_answer(lambda _, path: re.search("leases|sessions", path) and ok({"id": str(next(ids)), "ttl": 600}))
+        self.run_program(python, "forking.py", runtime)
+        self.assertEqual(6, len(self.positions), "each process has three streams, and none of them breaks")
+        self.assertEqual(2, self.node.requests.count("POST /api/v1/sessions"))
+        revoked = [request.rpartition("/")[2] for request in self.node.requests if request.startswith("DELETE")]
+        self.assertEqual([1, 3, 2], list(map(int, revoked)), "the lease, the child's session, and the parent's")
+
+    def run_program(self, python: str, program: str, runtime: str) -> None:
         self.members[1].hangs = lambda method, path: path.endswith("/hangs")
         self.positions: dict = {}
-        command = [python, "-B", PROGRAM, runtime, self.node.url, self.members[1].url]
+        command = [python, "-B", PROGRAMS / program, runtime, self.node.url, self.members[1].url]
         variables = {**os.environ, "PYTHONPATH": str(Path(__file__).resolve().parent), "EVENTLET_NO_GREENDNS": "yes"}
         with tempfile.TemporaryFile("w+") as errors:
             with subprocess.Popen(command, env=variables, stderr=errors, start_new_session=True) as process:
@@ -77,10 +92,6 @@ class RuntimeTest(WithMembers):
             errors.seek(0)
             output = errors.read()
         self.assertEqual((0, False), (process.returncode, "Traceback" in output), output)
-        self.assertEqual(6, len(self.positions), "each process has three streams, and none of them breaks")
-        self.assertEqual(2, self.node.requests.count("POST /api/v1/sessions"))
-        revoked = [request.rpartition("/")[2] for request in self.node.requests if request.startswith("DELETE")]
-        self.assertEqual([1, 3, 2], list(map(int, revoked)), "the lease, the child's session, and the parent's")
 
     def feed_streams(self) -> None:
         while not self.streams.empty():

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import _thread
 import threading
-import time
 from collections.abc import Generator
 from contextlib import closing, suppress
 from typing import Callable
@@ -14,6 +12,7 @@ from ._blocks import _AsyncExit
 from ._deadline import _Deadline
 from ._follower import _Following
 from ._forks import _FORKS
+from ._green import _Timer
 from ._mirror import _Update, _updates
 from ._model import Change, Entry
 from ._threads import _LOG, _spawn
@@ -48,6 +47,7 @@ class PrefixCopy(_AsyncExit):
         self._apply(next(updates))
         state.confirm()
         transport.at_shutdown.add(self.close)
+        _Timer.prepare()
         _FORKS.add_heir(self)
         _spawn("copy", lambda: self._follow(state, updates))
 
@@ -104,8 +104,7 @@ class PrefixCopy(_AsyncExit):
         if self._listening_thread == threading.get_ident():
             self._on_change = None  # it has forked, and would do so again in each child
             return  # another thread would keep that child from ending with sys.exit
-        with suppress(RuntimeError):  # without this thread, the first use resumes it
-            _thread.start_new_thread(_resume_later, (paused,))  # Thread.start would wait
+        _Timer(_RESUME_SECONDS, lambda: _resume_if_paused(paused)).start()
 
     def _resume(self) -> None:
         _FORKS.notice()
@@ -168,7 +167,6 @@ class PrefixCopy(_AsyncExit):
         self.close()
 
 
-def _resume_later(paused: list[Callable[[], None]]) -> None:
-    time.sleep(_RESUME_SECONDS)
+def _resume_if_paused(paused: list[Callable[[], None]]) -> None:
     with suppress(IndexError):  # a use has resumed it
         paused.pop()()

@@ -13,9 +13,9 @@ from ._answer import _Answer
 from ._attempt import _Attempt
 from ._deadline import _Deadline
 from ._errors import OutcomeUnknown, Unavailable, _Unanswered
+from ._green import _aside_in_hub, _queue_in_hub
 from ._request import _Request
 from ._route import _Route, _Routes
-from ._threads import _aside
 
 # How often a caller that reads a response itself looks at the other attempts, in seconds.
 _GLANCE = 0.05
@@ -47,7 +47,7 @@ class _Failover:
         self._unready: list[_Attempt] = []
         self._guard = threading.Lock()
         self._over = False
-        self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = queue.SimpleQueue()
+        self._reports: queue.SimpleQueue[tuple[_Attempt, _Answer | Exception | None] | None] = _queue_in_hub()
         self._failures: dict[tuple[int, str], Unavailable] = {}
         self._doubted: _Answer | None = None
         self._result: _Answer | Exception | None = None
@@ -98,7 +98,7 @@ class _Failover:
         if reused and request.meanwhile is None and not self._needs_probe(attempt):
             self._report(attempt, lambda: None if request.is_write else attempt.exchange(self._glance))
         else:
-            _aside("request", lambda: self._report(attempt, work))
+            _aside_in_hub("request", lambda: self._report(attempt, work))
 
     def _needs_probe(self, attempt: _Attempt) -> bool:
         routes = self._routes

@@ -7,10 +7,11 @@ import time
 import weakref
 from collections import deque
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from ._endpoint import _Link
 from ._forks import _FORKS
+from ._green import _current_hub
 
 # A server or proxy may close an idle connection just when a request is sent. A read is then sent again, but the outcome
 # of a write is unknown. Therefore a write takes only a connection that was idle for less than any usual idle timeout.
@@ -27,11 +28,12 @@ def _now() -> float:
     return time.monotonic() if clock is None else time.clock_gettime(clock)
 
 
-@dataclass
+@dataclass(eq=False)
 class _Connection:
     link: _Link
     opened: float
     last_used: float
+    hub: object = field(default_factory=_current_hub)
 
     def is_usable(self, idle_limit: float) -> bool:
         now = _now()
@@ -67,16 +69,20 @@ class _Pool:
         return _Pool, (self._size,)
 
     def take(self, address: str, for_write: bool) -> _Connection | None:
-        """Removes the connection that was used last and is still usable."""
+        """Removes the connection that was used last and that this thread can still use."""
         idle_limit = _WRITE_IDLE_SECONDS if for_write else _READ_IDLE_SECONDS
-        while True:
+        hub = _current_hub()
+        for connection in reversed(self._idle.copy()):
+            if connection.hub is not hub:
+                continue
             try:
-                connection = self._idle.pop()
-            except IndexError:
-                return None
+                self._idle.remove(connection)
+            except ValueError:  # another thread was faster
+                continue
             if connection.link.address == address and connection.is_usable(idle_limit):
                 return connection
             connection.link.close()
+        return None
 
     def give(self, connection: _Connection) -> None:
         """Keeps a connection whose last response was read completely."""

@@ -28,6 +28,12 @@ def until(condition: Callable[[], object]) -> None:
     assert any(condition() or time.sleep(0.01) for _ in range(100 * LIMIT))
 
 
+def patch_slowly(event: object, sleep: Callable[[float], None] = time.sleep) -> None:
+    if type(event).__name__ == "GeventDidPatchBuiltinModulesEvent":
+        sleep(2 * paxoskv._RESUME_SECONDS)
+        assert copy._paused, "the copy has resumed before the patches were complete"
+
+
 client = paxoskv.Client(MEMBER, exactly_once=True)
 told: set[str] = set()
 copy = client.copy("k", on_change=lambda changes: told.update(change.key for change in changes))
@@ -42,6 +48,7 @@ keys = [f"k{number}" for number in range(8)]
 child = os.fork()
 if not child:
     if RUNTIME == "gevent-after-fork":
+        importlib.import_module("gevent.events").subscribers.append(patch_slowly)
         importlib.import_module("gevent.monkey").patch_all()
     lease.close()
     assert lease.is_held()
