@@ -611,6 +611,80 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_child=_FORKS.notice)
 
 
+# ===== _green.py
+
+def _gevent_has_patched(module: str) -> bool:
+    is_patched = getattr(sys.modules.get("gevent.monkey"), "is_module_patched", None)
+    return bool(is_patched and is_patched(module))
+
+
+def _current_hub() -> Any:
+    """The event loop of gevent in this native thread, or None. A patched socket works only where it was made."""
+    return sys.modules["gevent"].get_hub() if _gevent_has_patched("socket") else None
+
+
+def _needs_greenlets() -> bool:
+    """After `patch_all(thread=False)`, which grequests calls, a new thread cannot share a socket with this one."""
+    return _gevent_has_patched("socket") and not _gevent_has_patched("threading")
+
+
+def _queue_in_hub() -> queue.SimpleQueue[Any]:
+    """A queue on which a thread can wait for its own greenlets."""
+    return importlib.import_module("gevent.queue").Queue() if _needs_greenlets() else queue.SimpleQueue()
+
+
+def _wakeup() -> tuple[Callable[[], object], Callable[[float], object]]:
+    """Returns a function that wakes a thread without taking a lock, and one in which that thread waits some seconds."""
+    if _needs_greenlets():  # gevent has still replaced the queue, with one that no other native thread can wake
+        event = importlib.import_module("gevent.event").Event()
+        return event.set, event.wait
+    woken: queue.SimpleQueue[None] = queue.SimpleQueue()
+
+    def wait(seconds: float) -> None:
+        with suppress(queue.Empty):
+            woken.get(timeout=seconds)
+
+    return lambda: woken.put(None), wait
+
+
+class _Timer:
+    """Runs work in a new thread after a delay, if Python still starts threads. Unlike `Thread.start`, it never waits.
+
+    A worker of gunicorn applies the patches of gevent after its fork. A native thread that works meanwhile, or that
+    creates its hub together with the main thread, can deadlock the process. So the patches cancel the timer, and their
+    end starts it again, as a greenlet. The work must be safe to repeat.
+    """
+
+    def __init__(self, seconds: float, work: Callable[[], object]) -> None:
+        self._seconds = seconds
+        self._work = work
+        self._generation = 0
+        getattr(sys.modules.get("gevent.events"), "subscribers", []).append(self._on_gevent_event)
+
+    @staticmethod
+    def prepare() -> None:
+        """Loads the events of gevent before a fork, because an import in the fork hook could wait for a lock."""
+        if "gevent" in sys.modules:
+            with suppress(ImportError):
+                importlib.import_module("gevent.events")
+
+    def start(self) -> None:
+        with suppress(RuntimeError):
+            _thread.start_new_thread(self._run, (self._generation, time.sleep))  # patches may replace time.sleep
+
+    def _run(self, generation: int, sleep: Callable[[float], object]) -> None:
+        sleep(self._seconds)
+        if generation == self._generation:
+            self._work()
+
+    def _on_gevent_event(self, event: object) -> None:
+        events = sys.modules["gevent.events"]
+        if isinstance(event, events.GeventWillPatchAllEvent):
+            self._generation += 1
+        elif isinstance(event, events.GeventDidPatchAllEvent):
+            self.start()
+
+
 # ===== _txn.py
 
 # The fields of `Entry` that a condition can compare, with their names in the API.
@@ -814,130 +888,6 @@ def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
             event = _Event()
 
 
-# ===== _threads.py
-
-_LOG = logging.getLogger("paxoskv")
-
-_Outcome = TypeVar("_Outcome")
-
-
-def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
-    def run() -> None:
-        try:
-            work()
-        finally:
-            threading.current_thread()  # registers a greenlet that has outlived a fork, whose end would print an error
-
-    thread = threading.Thread(target=run, name="paxoskv-" + name, daemon=True)
-    thread.start()
-    return thread
-
-
-def _aside(name: str, work: Callable[[], object]) -> _Signal:
-    """Starts work that has a deadline, and returns its end. If Python starts no thread, as at exit, it runs here."""
-    done = _Signal()
-
-    def run() -> None:
-        try:
-            work()
-        finally:
-            done.set()
-
-    try:
-        _spawn(name, run)
-    except RuntimeError:
-        run()
-    return done
-
-
-class _Actions:
-    """Functions to call at an event. A forked or unpickled copy does not have those of its origin."""
-
-    def __init__(self) -> None:
-        self._processes: dict[Callable[[], object], int] = {}
-
-    def __reduce__(self) -> tuple[type[_Actions], tuple[()]]:
-        return _Actions, ()
-
-    def add(self, action: Callable[[], object]) -> None:
-        self._processes[action] = os.getpid()
-
-    def discard(self, action: Callable[[], object]) -> None:
-        self._processes.pop(action, None)
-
-    def __iter__(self) -> Iterator[Callable[[], object]]:
-        return (action for action, process in self._processes.copy().items() if process == os.getpid())
-
-
-class _Signal:
-    """An event that can also interrupt other waits. It has no lock, so a handler of a Unix signal may set it.
-
-    In a forked child it counts as set, which ends the work of the parent there.
-    """
-
-    def __init__(self) -> None:
-        self._set = False
-        self._process = os.getpid()
-        self._actions = _Actions()
-
-    def is_set(self) -> bool:
-        return self._set or self._process != os.getpid()
-
-    def for_child(self) -> _Signal:
-        """Returns a signal in the state that this one had before the fork."""
-        signal = _Signal()
-        signal._set = self._set
-        return signal
-
-    def set(self) -> None:
-        self._set = True
-        for action in self._actions:
-            action()
-
-    @contextmanager
-    def calls(self, action: Callable[[], object]) -> Iterator[None]:
-        """Calls an action at least once if the signal is set before the block ends."""
-        self._actions.add(action)
-        try:
-            if self._set:
-                action()
-            yield
-        finally:
-            self._actions.discard(action)
-
-    def wait(self, seconds: float = math.inf) -> bool:
-        deadline = _Deadline(seconds)
-        woken: queue.SimpleQueue[None] = queue.SimpleQueue()
-        with self.calls(lambda: woken.put(None)):
-            while not self.is_set() and deadline.left():
-                with suppress(queue.Empty):
-                    woken.get(timeout=deadline.left())
-        return self.is_set()
-
-
-class _Task(Generic[_Outcome]):
-    """Work in a thread. Unlike a future, it keeps nothing of a wait that has ended."""
-
-    def __init__(self, name: str, work: Callable[[], _Outcome], endless: bool = False) -> None:
-        """Work that may be `endless` never runs in the calling thread: see `_aside`."""
-        self.done = _Signal()
-        self._error: BaseException | None = None
-        (_spawn if endless else _aside)(name, lambda: self._run(work))
-
-    def _run(self, work: Callable[[], _Outcome]) -> None:
-        try:
-            self._result = work()
-        except BaseException as error:
-            self._error = error
-        self.done.set()
-
-    def result(self) -> _Outcome:
-        self.done.wait()
-        if self._error is not None:
-            raise self._error
-        return self._result
-
-
 # ===== _endpoint.py
 
 DEFAULT_ENDPOINT = "http://localhost:4000"
@@ -1057,127 +1007,42 @@ def _endpoints_of(endpoints: str | Iterable[str], tls: bool) -> list[_Endpoint]:
     return [_Endpoint(text, tls) for text in texts]
 
 
-# ===== _blocks.py
+# ===== _threads.py
 
-_Resource = TypeVar("_Resource")
-_Function = TypeVar("_Function", bound=Callable[..., Any])
+_LOG = logging.getLogger("paxoskv")
 
-# How long a canceled entry waits for its cleanup, in seconds. The program may exit next, which would end that thread.
-_CLEANUP_SECONDS = 1.0
+_Outcome = TypeVar("_Outcome")
 
 
-async def _until(signal: _Signal, seconds: float | None = None) -> None:
-    import asyncio  # other programs need not pay for this import
-
-    loop = asyncio.get_running_loop()
-    woken = asyncio.Event()
-
-    def wake() -> None:
-        with suppress(RuntimeError):  # the loop is closed
-            loop.call_soon_threadsafe(woken.set)
-
-    if seconds is not None:
-        loop.call_later(seconds, woken.set)
-    with signal.calls(wake):
-        await woken.wait()
-
-
-class _AsyncExit:
-    """Gives a context manager `async with`. Its exit runs to the end even if the task is canceled."""
-
-    __exit__: Callable[..., None]
-
-    async def __aenter__(self: _Resource) -> _Resource:
-        return self
-
-    async def __aexit__(self, *error: object) -> None:
-        await _leave(self.__exit__)
-
-
-async def _leave(leave: Callable[[], None]) -> None:
-    leaving = _Task("exit", leave)
-    await _until(leaving.done)
-    leaving.result()
-
-
-class _Block(Generic[_Resource]):
-    """A generator as a context manager for `with` and `async with`, or as a decorator."""
-
-    def __init__(self, steps: Callable[[_Signal], Iterator[_Resource]]) -> None:
-        """The signal tells the generator that its entry was canceled."""
-        self._steps = steps
-        self._canceled = _Signal()
-        self._manager = contextmanager(steps)(self._canceled)
-
-    def __enter__(self) -> _Resource:
-        return self._manager.__enter__()
-
-    def __exit__(self, *error: object) -> None:
-        self._manager.__exit__(None, None, None)
-
-    async def __aenter__(self) -> _Resource:
-        entering = _Task("enter", self.__enter__)
-
-        def undo() -> None:
-            self._canceled.set()
-            with suppress(Exception):  # an entry that has failed holds nothing
-                entering.result()
-                self.__exit__()
-
+def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
+    def run() -> None:
         try:
-            await _until(entering.done)
-        except BaseException as error:
-            undone = _aside("exit", undo)
-            if not isinstance(error, GeneratorExit):
-                await _until(undone, _CLEANUP_SECONDS)
-            raise
-        return entering.result()
+            work()
+        finally:
+            threading.current_thread()  # registers a greenlet that has outlived a fork, whose end would print an error
+            if _needs_greenlets():
+                _current_hub().destroy(destroy_loop=True)  # its descriptors would outlive the thread
 
-    async def __aexit__(self, *error: object) -> None:
-        await _leave(self.__exit__)
-
-    def __call__(self, function: _Function) -> _Function:
-        def call(*arguments: Any, **options: Any) -> Any:
-            with _Block(self._steps):
-                return function(*arguments, **options)
-
-        async def call_async(*arguments: Any, **options: Any) -> Any:
-            async with _Block(self._steps):
-                return await function(*arguments, **options)
-
-        return cast(_Function, functools.wraps(function)(call_async if inspect.iscoroutinefunction(function) else call))
+    thread = threading.Thread(target=run, name="paxoskv-" + name, daemon=True)
+    thread.start()
+    return thread
 
 
-def opening(
-    method: Callable[..., AbstractContextManager[_Resource]], /, *arguments: Any, **options: Any
-) -> AbstractAsyncContextManager[_Resource]:
-    """Calls `watch`, `observe`, `copy` or `lease` of a client for `async with`, without blocking the event loop.
+def _aside(name: str, work: Callable[[], object]) -> _Signal:
+    """Starts work that has a deadline, and returns its end. If Python starts no thread, as at exit, it runs here."""
+    done = _Signal()
 
-    If the task is canceled meanwhile, the result is closed as soon as it arrives.
-    """
+    def run() -> None:
+        try:
+            work()
+        finally:
+            done.set()
 
-    def steps(canceled: _Signal) -> Iterator[_Resource]:
-        with method(*arguments, **options) as resource:
-            yield resource
-
-    return _Block(steps)
-
-
-# ===== _green.py
-
-def _gevent_has_patched(module: str) -> bool:
-    is_patched = getattr(sys.modules.get("gevent.monkey"), "is_module_patched", None)
-    return bool(is_patched and is_patched(module))
-
-
-def _current_hub() -> object:
-    """The event loop of gevent in this native thread, or None. A patched socket works only where it was made."""
-    return sys.modules["gevent"].get_hub() if _gevent_has_patched("socket") else None
-
-
-def _needs_greenlets() -> bool:
-    """After `patch_all(thread=False)`, which grequests calls, a new thread cannot share a socket with this one."""
-    return _gevent_has_patched("socket") and not _gevent_has_patched("threading")
+    try:
+        _spawn(name, run)
+    except RuntimeError:
+        run()
+    return done
 
 
 def _aside_in_hub(name: str, work: Callable[[], object]) -> None:
@@ -1188,47 +1053,91 @@ def _aside_in_hub(name: str, work: Callable[[], object]) -> None:
         _aside(name, work)
 
 
-def _queue_in_hub() -> queue.SimpleQueue[Any]:
-    """A queue on which the caller can wait for such work."""
-    return importlib.import_module("gevent.queue").Queue() if _needs_greenlets() else queue.SimpleQueue()
+class _Actions:
+    """Functions to call at an event. A forked or unpickled copy does not have those of its origin."""
+
+    def __init__(self) -> None:
+        self._processes: dict[Callable[[], object], int] = {}
+
+    def __reduce__(self) -> tuple[type[_Actions], tuple[()]]:
+        return _Actions, ()
+
+    def add(self, action: Callable[[], object]) -> None:
+        self._processes[action] = os.getpid()
+
+    def discard(self, action: Callable[[], object]) -> None:
+        self._processes.pop(action, None)
+
+    def __iter__(self) -> Iterator[Callable[[], object]]:
+        return (action for action, process in self._processes.copy().items() if process == os.getpid())
 
 
-class _Timer:
-    """Runs work in a new thread after a delay, if Python still starts threads. Unlike `Thread.start`, it never waits.
+class _Signal:
+    """An event that can also interrupt other waits. It has no lock, so a handler of a Unix signal may set it.
 
-    A worker of gunicorn applies the patches of gevent after its fork. A native thread that works meanwhile, or that
-    creates its hub together with the main thread, can deadlock the process. So the patches cancel the timer, and their
-    end starts it again, as a greenlet. The work must be safe to repeat.
+    In a forked child it counts as set, which ends the work of the parent there.
     """
 
-    def __init__(self, seconds: float, work: Callable[[], object]) -> None:
-        self._seconds = seconds
-        self._work = work
-        self._generation = 0
-        getattr(sys.modules.get("gevent.events"), "subscribers", []).append(self._on_gevent_event)
+    def __init__(self) -> None:
+        self._set = False
+        self._process = os.getpid()
+        self._actions = _Actions()
 
-    @staticmethod
-    def prepare() -> None:
-        """Loads the events of gevent before a fork, because an import in the fork hook could wait for a lock."""
-        if "gevent" in sys.modules:
-            with suppress(ImportError):
-                importlib.import_module("gevent.events")
+    def is_set(self) -> bool:
+        return self._set or self._process != os.getpid()
 
-    def start(self) -> None:
-        with suppress(RuntimeError):
-            _thread.start_new_thread(self._run, (self._generation, time.sleep))  # patches may replace time.sleep
+    def for_child(self) -> _Signal:
+        """Returns a signal in the state that this one had before the fork."""
+        signal = _Signal()
+        signal._set = self._set
+        return signal
 
-    def _run(self, generation: int, sleep: Callable[[float], object]) -> None:
-        sleep(self._seconds)
-        if generation == self._generation:
-            self._work()
+    def set(self) -> None:
+        self._set = True
+        for action in self._actions:
+            action()
 
-    def _on_gevent_event(self, event: object) -> None:
-        events = sys.modules["gevent.events"]
-        if isinstance(event, events.GeventWillPatchAllEvent):
-            self._generation += 1
-        elif isinstance(event, events.GeventDidPatchAllEvent):
-            self.start()
+    @contextmanager
+    def calls(self, action: Callable[[], object]) -> Iterator[None]:
+        """Calls an action at least once if the signal is set before the block ends."""
+        self._actions.add(action)
+        try:
+            if self._set:
+                action()
+            yield
+        finally:
+            self._actions.discard(action)
+
+    def wait(self, seconds: float = math.inf) -> bool:
+        deadline = _Deadline(seconds)
+        wake, wait = _wakeup()
+        with self.calls(wake):
+            while not self.is_set() and deadline.left():
+                wait(deadline.left())
+        return self.is_set()
+
+
+class _Task(Generic[_Outcome]):
+    """Work in a thread. Unlike a future, it keeps nothing of a wait that has ended."""
+
+    def __init__(self, name: str, work: Callable[[], _Outcome], endless: bool = False) -> None:
+        """Work that may be `endless` never runs in the calling thread: see `_aside`."""
+        self.done = _Signal()
+        self._error: BaseException | None = None
+        (_spawn if endless else _aside)(name, lambda: self._run(work))
+
+    def _run(self, work: Callable[[], _Outcome]) -> None:
+        try:
+            self._result = work()
+        except BaseException as error:
+            self._error = error
+        self.done.set()
+
+    def result(self) -> _Outcome:
+        self.done.wait()
+        if self._error is not None:
+            raise self._error
+        return self._result
 
 
 # ===== _environment.py
@@ -1445,7 +1354,114 @@ class _Pool:
 def _close_idle(idle: deque[_Connection], keep: int) -> None:
     with suppress(IndexError):  # another thread took the last one
         while len(idle) > keep:
-            idle.popleft().link.close()
+            with suppress(ValueError):  # gevent has destroyed its hub; the socket closes with its last reference
+                idle.popleft().link.close()
+
+
+# ===== _blocks.py
+
+_Resource = TypeVar("_Resource")
+_Function = TypeVar("_Function", bound=Callable[..., Any])
+
+# How long a canceled entry waits for its cleanup, in seconds. The program may exit next, which would end that thread.
+_CLEANUP_SECONDS = 1.0
+
+
+async def _until(signal: _Signal, seconds: float | None = None) -> None:
+    import asyncio  # other programs need not pay for this import
+
+    loop = asyncio.get_running_loop()
+    woken = asyncio.Event()
+
+    def wake() -> None:
+        with suppress(RuntimeError):  # the loop is closed
+            loop.call_soon_threadsafe(woken.set)
+
+    if seconds is not None:
+        loop.call_later(seconds, woken.set)
+    with signal.calls(wake):
+        await woken.wait()
+
+
+class _AsyncExit:
+    """Gives a context manager `async with`. Its exit runs to the end even if the task is canceled."""
+
+    __exit__: Callable[..., None]
+
+    async def __aenter__(self: _Resource) -> _Resource:
+        return self
+
+    async def __aexit__(self, *error: object) -> None:
+        await _leave(self.__exit__)
+
+
+async def _leave(leave: Callable[[], None]) -> None:
+    leaving = _Task("exit", leave)
+    await _until(leaving.done)
+    leaving.result()
+
+
+class _Block(Generic[_Resource]):
+    """A generator as a context manager for `with` and `async with`, or as a decorator."""
+
+    def __init__(self, steps: Callable[[_Signal], Iterator[_Resource]]) -> None:
+        """The signal tells the generator that its entry was canceled."""
+        self._steps = steps
+        self._canceled = _Signal()
+        self._manager = contextmanager(steps)(self._canceled)
+
+    def __enter__(self) -> _Resource:
+        return self._manager.__enter__()
+
+    def __exit__(self, *error: object) -> None:
+        self._manager.__exit__(None, None, None)
+
+    async def __aenter__(self) -> _Resource:
+        entering = _Task("enter", self.__enter__)
+
+        def undo() -> None:
+            self._canceled.set()
+            with suppress(Exception):  # an entry that has failed holds nothing
+                entering.result()
+                self.__exit__()
+
+        try:
+            await _until(entering.done)
+        except BaseException as error:
+            undone = _aside("exit", undo)
+            if not isinstance(error, GeneratorExit):
+                await _until(undone, _CLEANUP_SECONDS)
+            raise
+        return entering.result()
+
+    async def __aexit__(self, *error: object) -> None:
+        await _leave(self.__exit__)
+
+    def __call__(self, function: _Function) -> _Function:
+        def call(*arguments: Any, **options: Any) -> Any:
+            with _Block(self._steps):
+                return function(*arguments, **options)
+
+        async def call_async(*arguments: Any, **options: Any) -> Any:
+            async with _Block(self._steps):
+                return await function(*arguments, **options)
+
+        return cast(_Function, functools.wraps(function)(call_async if inspect.iscoroutinefunction(function) else call))
+
+
+def opening(
+    method: Callable[..., AbstractContextManager[_Resource]], /, *arguments: Any, **options: Any
+) -> AbstractAsyncContextManager[_Resource]:
+    """Calls `watch`, `observe`, `copy` or `lease` of a client for `async with`, without blocking the event loop.
+
+    If the task is canceled meanwhile, the result is closed as soon as it arrives.
+    """
+
+    def steps(canceled: _Signal) -> Iterator[_Resource]:
+        with method(*arguments, **options) as resource:
+            yield resource
+
+    return _Block(steps)
 
 
 # ===== _route.py

@@ -13,9 +13,10 @@ from ._answer import _Answer
 from ._attempt import _Attempt
 from ._deadline import _Deadline
 from ._errors import OutcomeUnknown, Unavailable, _Unanswered
-from ._green import _aside_in_hub, _queue_in_hub
+from ._green import _queue_in_hub
 from ._request import _Request
 from ._route import _Route, _Routes
+from ._threads import _aside_in_hub
 
 # How often a caller that reads a response itself looks at the other attempts, in seconds.
 _GLANCE = 0.05

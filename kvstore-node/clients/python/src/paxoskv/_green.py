@@ -10,15 +10,13 @@ import time
 from contextlib import suppress
 from typing import Any, Callable
 
-from ._threads import _aside
-
 
 def _gevent_has_patched(module: str) -> bool:
     is_patched = getattr(sys.modules.get("gevent.monkey"), "is_module_patched", None)
     return bool(is_patched and is_patched(module))
 
 
-def _current_hub() -> object:
+def _current_hub() -> Any:
     """The event loop of gevent in this native thread, or None. A patched socket works only where it was made."""
     return sys.modules["gevent"].get_hub() if _gevent_has_patched("socket") else None
 
@@ -28,17 +26,23 @@ def _needs_greenlets() -> bool:
     return _gevent_has_patched("socket") and not _gevent_has_patched("threading")
 
 
-def _aside_in_hub(name: str, work: Callable[[], object]) -> None:
-    """Like `_aside`, for work whose sockets the caller also uses."""
-    if _needs_greenlets():
-        sys.modules["gevent"].spawn(work)
-    else:
-        _aside(name, work)
-
-
 def _queue_in_hub() -> queue.SimpleQueue[Any]:
-    """A queue on which the caller can wait for such work."""
+    """A queue on which a thread can wait for its own greenlets."""
     return importlib.import_module("gevent.queue").Queue() if _needs_greenlets() else queue.SimpleQueue()
+
+
+def _wakeup() -> tuple[Callable[[], object], Callable[[float], object]]:
+    """Returns a function that wakes a thread without taking a lock, and one in which that thread waits some seconds."""
+    if _needs_greenlets():  # gevent has still replaced the queue, with one that no other native thread can wake
+        event = importlib.import_module("gevent.event").Event()
+        return event.set, event.wait
+    woken: queue.SimpleQueue[None] = queue.SimpleQueue()
+
+    def wait(seconds: float) -> None:
+        with suppress(queue.Empty):
+            woken.get(timeout=seconds)
+
+    return lambda: woken.put(None), wait
 
 
 class _Timer:

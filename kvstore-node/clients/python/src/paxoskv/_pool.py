@@ -97,4 +97,5 @@ class _Pool:
 def _close_idle(idle: deque[_Connection], keep: int) -> None:
     with suppress(IndexError):  # another thread took the last one
         while len(idle) > keep:
-            idle.popleft().link.close()
+            with suppress(ValueError):  # gevent has destroyed its hub; the socket closes with its last reference
+                idle.popleft().link.close()

@@ -5,13 +5,14 @@ from __future__ import annotations
 import logging
 import math
 import os
-import queue
+import sys
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from typing import Callable, Generic, TypeVar
 
 from ._deadline import _Deadline
+from ._green import _current_hub, _needs_greenlets, _wakeup
 
 _LOG = logging.getLogger("paxoskv")
 
@@ -24,6 +25,8 @@ def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
             work()
         finally:
             threading.current_thread()  # registers a greenlet that has outlived a fork, whose end would print an error
+            if _needs_greenlets():
+                _current_hub().destroy(destroy_loop=True)  # its descriptors would outlive the thread
 
     thread = threading.Thread(target=run, name="paxoskv-" + name, daemon=True)
     thread.start()
@@ -45,6 +48,14 @@ def _aside(name: str, work: Callable[[], object]) -> _Signal:
     except RuntimeError:
         run()
     return done
+
+
+def _aside_in_hub(name: str, work: Callable[[], object]) -> None:
+    """Like `_aside`, for work whose sockets the caller also uses."""
+    if _needs_greenlets():
+        sys.modules["gevent"].spawn(work)
+    else:
+        _aside(name, work)
 
 
 class _Actions:
@@ -104,11 +115,10 @@ class _Signal:
 
     def wait(self, seconds: float = math.inf) -> bool:
         deadline = _Deadline(seconds)
-        woken: queue.SimpleQueue[None] = queue.SimpleQueue()
-        with self.calls(lambda: woken.put(None)):
+        wake, wait = _wakeup()
+        with self.calls(wake):
             while not self.is_set() and deadline.left():
-                with suppress(queue.Empty):
-                    woken.get(timeout=deadline.left())
+                wait(deadline.left())
         return self.is_set()
 
 

@@ -1,7 +1,9 @@
 """A program of test_runtimes.py that mixes gevent with native threads. Its arguments are those of forking.py."""
 
 import importlib
+import os
 import sys
+import time
 
 RUNTIME, MEMBER, HANGING = sys.argv[1:]
 
@@ -16,6 +18,19 @@ for value in "abc":
     client.put("k", value)
     assert other_thread.apply(client.get, ["k"]).text == value
 assert len(client._transport.routes.in_order()[0].pool._idle) == 2, "each thread reuses its own connection"
+
+hub = other_thread.apply(paxoskv._current_hub)
+other_thread.kill()
+while hub.loop is not None:
+    time.sleep(0.01)
+client.close()
+
+assert paxoskv._aside("test", lambda: client.get("k")).wait()
+descriptors = len(os.listdir("/dev/fd"))
+for _ in range(5):
+    paxoskv._spawn("test", lambda: client.get("k")).join()
+client.close()
+assert len(os.listdir("/dev/fd")) <= descriptors
 
 paxoskv._Failover._patience = lambda _: 0.05
 assert not paxoskv.Client([HANGING, MEMBER], None).get("hangs")
