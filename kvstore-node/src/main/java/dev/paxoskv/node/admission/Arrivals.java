@@ -2,9 +2,8 @@ package dev.paxoskv.node.admission;
 
 import dev.paxoskv.node.scope.Scope;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 
 /** The large requests of a connection while they arrive. Runs on its event loop. */
 public final class Arrivals {
@@ -15,7 +14,8 @@ public final class Arrivals {
     private static final Duration PROBE = Duration.ofMillis(50);
 
     private final ClientConnection connection;
-    private final Set<Scope> holders = new HashSet<>();
+    private final Map<Scope, Ledger.Claim> holders = new HashMap<>();
+    private boolean haveOverlapped;
     private boolean isProbing;
     private long received;
     private int waiting;
@@ -31,6 +31,7 @@ public final class Arrivals {
 
     /** Reserves room for a request until its scope ends. Returns a scope that lasts while the request must not be read. */
     Scope reserve(Ledger ledger, Ledger.Claim claim, Scope request, long bytes) {
+        haveOverlapped |= haveRoom() || areWaiting();
         Scope reserved = request.onEnd(() -> {
             if (request.hasEnded()) {
                 claim.release();
@@ -43,7 +44,7 @@ public final class Arrivals {
             if (reserved.hasEnded()) {
                 return;
             }
-            holders.add(reserved);
+            holders.put(reserved, claim);
             reserved.onEnd(() -> holders.remove(reserved));
             keepWhileSending(reserved);
             delay.end();
@@ -75,10 +76,7 @@ public final class Arrivals {
         });
     }
 
-    /**
-     * Takes the room sooner from a client of HTTP/2 that answers a ping but sends nothing. HAProxy stops all streams of its client
-     * while one of them has no window, so the requests with room cannot arrive until the waiting ones have some too.
-     */
+    /** Finds a client of HTTP/2 that answers a ping but sends nothing while others wait. That is usually a proxy. */
     private void probe(Ledger ledger) {
         Http2Intake intake = connection.intake();
         isProbing = connection.hasWindows() && !holders.isEmpty();
@@ -86,7 +84,7 @@ public final class Arrivals {
             return;
         }
         long before = received;
-        List<Scope> asked = List.copyOf(holders);
+        Map<Scope, Ledger.Claim> asked = Map.copyOf(holders);
         connection.scope().schedule(connection.loop(), PROBE, () -> {
             if (received > before || ledger.waits().waiting() == 0) {
                 probe(ledger);
@@ -94,10 +92,27 @@ public final class Arrivals {
             }
             intake.pings().send(connection.scope(), () -> {
                 if (received == before) {
-                    asked.forEach(Scope::end);
+                    makeWay(asked);
                 }
                 probe(ledger);
             });
+        });
+    }
+
+    /**
+     * A connection that multiplexes requests loses their room. HAProxy stops all streams of its client while one has no window,
+     * so the requests with room cannot arrive until the waiting ones have some too.
+     *
+     * <p>Any other keeps its room, because the window is open and the bytes are likely to come. nginx has a connection for each
+     * call, and answers pings for a client that is only slow.
+     */
+    private void makeWay(Map<Scope, Ledger.Claim> silent) {
+        silent.forEach((reserved, claim) -> {
+            if (haveOverlapped) {
+                reserved.end();
+            } else if (!reserved.hasEnded()) {
+                claim.moveToSpare();
+            }
         });
     }
 

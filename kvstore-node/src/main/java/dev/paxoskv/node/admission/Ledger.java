@@ -142,6 +142,11 @@ public final class Ledger {
             update(this::withdraw);
         }
 
+        /** Moves a reservation out of the way of waiting ones, if half of the spare pool stays free for bytes that cannot wait. */
+        void moveToSpare() {
+            update(() -> book(spare.used() + size <= spare.limit() / 2 ? spare : pool));
+        }
+
         /** Returns a counter for bytes of this claim, which exist until a scope ends at the latest. */
         public Charge charge(Scope buffer) {
             Charge charge = new Charge(this, buffer);

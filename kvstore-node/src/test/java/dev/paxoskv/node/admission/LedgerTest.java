@@ -57,6 +57,18 @@ class LedgerTest {
     }
 
     @Test
+    void idleReservationsTakeHalfOfTheSparePoolAndTheirBytesStillFit() {
+        hoard(1000, 1, MB);
+        List<Call> idle = List.copyOf(holders);
+        idle.forEach(call -> call.claim.moveToSpare());
+        assertThat(holders).hasSize(idle.size() + LIMIT / 4 / 2 / MB);
+        assertThat(holders).allMatch(call -> call.claim.charge(call.scope).set(MB));
+        Call waiting = new Call("neighbor", MB);
+        assertThat(waiting.claim.charge(waiting.scope).set(Http2Intake.FIRST_WINDOW))
+                .isTrue();
+    }
+
+    @Test
     void oneClientCanUseThreeQuartersAndStillMakeSmallCalls() {
         hoard(1, 100, MB);
         assertThat(ledger.used()).isEqualTo(49L * MB);

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that are suspended, distant or slow to read, on a real port with little memory. Its clock stands still. */
 @Timeout(300)
@@ -211,6 +214,32 @@ class BackPressureTest {
             distant.awaitFirstWindow(1 << 10);
             // the second request reserves just after the announcement, so it may wait too
             assertThat(memory.requests().waits().waiting()).isBetween(1, 2);
+        }
+    }
+
+    /** nginx has one call on a connection, and HAProxy several. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void aProxyThatOnlyAnswersPingsMakesWayForANeighbor(int calls, boolean keepsRoom) throws Exception {
+        Ledger requests = memory.requests();
+        int quarter = MEMORY / 4;
+        CompletableFuture<Long> heldByProxy = new CompletableFuture<>();
+        requests.claim("other", others).occupy(2L * quarter);
+        try (RawHttp2 proxy = new RawHttp2(etcd.port, 65_535)) {
+            for (int i = 0; i < calls; i++) {
+                proxy.sendPart(proxy.begin("etcdserverpb.KV/Put"), quarter, 24_000 / calls);
+            }
+            Await.until(
+                    "only the first call has room",
+                    PATIENCE,
+                    () -> requests.used() >= 3L * quarter && requests.waits().waiting() == calls - 1);
+            Runnable granted = () -> heldByProxy.complete(requests.used() - 3L * quarter);
+            assertThat(requests.claim("neighbor", others).reserve(quarter, granted))
+                    .isFalse();
+            for (int i = 0; i < calls; i++) {
+                proxy.answerPing(proxy.awaitPing());
+            }
+            assertThat(heldByProxy.get(1, TimeUnit.MINUTES) >= quarter).isEqualTo(keepsRoom);
         }
     }
 
