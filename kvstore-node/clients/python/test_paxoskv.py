@@ -503,6 +503,8 @@ class LockTest(WithNode):
     def answer(self, method: str, path: str) -> Optional[Answer]:
         if path.startswith("/api/v1/locks/") and method == "POST":
             return next(self.lock_answers)
+        if path.startswith("/api/v1/locks/") and method == "GET":  # a waiting client may ask for the owner
+            return 200, {}, b'{"lease": "00000000000000cd"}'
         if path == "/api/v1/leases":
             return 201, {}, b'{"id": "00000000000000ab", "ttl": "30"}'
         if path.endswith("/keepalive"):
@@ -537,7 +539,7 @@ class LockTest(WithNode):
             yield move
 
     def lock_requests(self) -> list[str]:
-        return [request for request in self.node.requests if "/locks/" in request]
+        return [request for request in self.node.requests if request.startswith("POST /api/v1/locks/")]
 
     def test_the_last_wait_for_a_lock_is_one_request(self) -> None:
         self.lock_answers = iter([problem(409, "locked"), (200, {}, b'{"revision": "7"}')])
