@@ -324,8 +324,14 @@ final class Leader {
         return administration.isTransferringUnasked();
     }
 
-    /** Whether this node's disk hangs, while other members choose values without it, and much faster. */
+    /**
+     * Whether this node's disk hangs, while other members choose values without it, and much faster, or have chosen values
+     * that it cannot fetch.
+     */
     boolean isDiskHanging() {
+        if (outbox.disk().isHung(tuning) && learner.waitsForDisk()) {
+            return true;
+        }
         return outbox.disk().isStuck(tuning)
                 && knowsEarlierSlots()
                 && replicator.othersChoose()

@@ -363,6 +363,11 @@ final class Learner {
         return !installing && isBehind() && behindSince != NEVER && now - behindSince > patience();
     }
 
+    /** Whether values are missing, and are not requested before earlier ones are durable. */
+    boolean waitsForDisk() {
+        return isBehind() && !outbox.isDurable(lastWrite);
+    }
+
     /** Whether there is nothing to fetch. */
     boolean isIdle() {
         return repairs.isEmpty() && !isBehind();
