@@ -19,7 +19,7 @@ public record Release(String commit) {
 
     /** Returns all releases. */
     public static Stream<Release> all() {
-        return Stream.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60", "b0376555")
+        return Stream.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60", "22c29f87")
                 .map(Release::new);
     }
 
