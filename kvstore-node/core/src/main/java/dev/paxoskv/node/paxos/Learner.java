@@ -363,9 +363,9 @@ final class Learner {
         return !installing && isBehind() && behindSince != NEVER && now - behindSince > patience();
     }
 
-    /** Whether values are missing, and are not requested before earlier ones are durable. */
+    /** Whether values are missing, and are not requested before earlier ones, or a snapshot, are durable. */
     boolean waitsForDisk() {
-        return isBehind() && !outbox.isDurable(lastWrite);
+        return isBehind() && (installing || !outbox.isDurable(lastWrite));
     }
 
     /** Whether there is nothing to fetch. */

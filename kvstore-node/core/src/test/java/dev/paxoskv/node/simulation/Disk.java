@@ -68,6 +68,10 @@ public final class Disk {
         startBatch();
     }
 
+    boolean isHanging() {
+        return hanging;
+    }
+
     /** Queues a write, or a read of a page that runs after all earlier writes. */
     void submit(Effect effect) {
         if (effect instanceof Effect.ServePage && node.tamper().readsPastQueuedWrites()) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A download of another member's snapshot. It receives the snapshot piece by piece, and each piece may fail. Then it
- * installs the snapshot in one durable step. It ends when the process dies.
+ * installs the snapshot in one durable step, which waits while the disk hangs. It ends when the process dies.
  */
 final class Download {
     private static final int PIECES = 4;
@@ -64,7 +64,9 @@ final class Download {
     private void write(Snapshot whole) {
         world.after(world.conditions().writeLatency(node), () -> {
             if (incarnation == node.incarnation()) {
-                if (whole.slot() <= node.appliedSlot()) {
+                if (node.disk().isHanging()) {
+                    world.after(World.TICK, () -> write(whole));
+                } else if (whole.slot() <= node.appliedSlot()) {
                     fail("is too old");
                 } else {
                     node.install(whole);
