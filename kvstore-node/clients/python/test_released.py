@@ -129,7 +129,7 @@ SIGNATURES = {
         Watch.is_stale(self)
         Watch.poll(self, timeout)
     """,
-    "22c29f87": """
+    "daab74b1": """
         Change(revision, raw_key, entry, time=None, ends_revision=True, user=None, lease_expired=False)
         Client(endpoints=..., timeout=30.0, *, exactly_once=False)
     """,

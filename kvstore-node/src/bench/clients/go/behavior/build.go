@@ -14,7 +14,7 @@ import (
 var releases = map[string]string{
 	"0.2.0": "04b18252ec0df40f4624c27668b8d6da83d0203a",
 	"0.3.0": "039cfb607ce3ec98affaa5680982a2a5d0336fa8",
-	"0.4.0": "22c29f874c66fe4b51ceaecccbca051961d52cd6",
+	"0.4.0": "daab74b12d87f09bf7558a0807032c398ad94daa",
 }
 
 // A build is a program that can be a server.

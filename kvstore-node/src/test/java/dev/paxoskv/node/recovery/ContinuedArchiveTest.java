@@ -36,8 +36,8 @@ class ContinuedArchiveTest {
         "04b18252, true",
         "039cfb60, false",
         "039cfb60, true",
-        "22c29f87, false",
-        "22c29f87, true"
+        "daab74b1, false",
+        "daab74b1, true"
     })
     void newWritesAreReplayedOnTheOldSnapshot(String commit, boolean inBucket, @TempDir Path directory)
             throws Exception {

@@ -128,11 +128,11 @@ class ReleasedDataTest {
         "039cfb60, archive, archive, data.json",
         "039cfb60, snapshot, from-etcd/snapshot, from-etcd/data.json",
         "039cfb60, archive, from-etcd/archive, from-etcd/data.json",
-        "22c29f87, snapshot, saved-snapshot, snapshot.json",
-        "22c29f87, archive, archive, data.json",
-        "22c29f87, snapshot, from-etcd/snapshot, from-etcd/data.json",
-        "22c29f87, archive, from-etcd/archive, from-etcd/data.json",
-        "22c29f87, snapshot, from-etcd/live-snapshot, from-etcd/data.json"
+        "daab74b1, snapshot, saved-snapshot, snapshot.json",
+        "daab74b1, archive, archive, data.json",
+        "daab74b1, snapshot, from-etcd/snapshot, from-etcd/data.json",
+        "daab74b1, archive, from-etcd/archive, from-etcd/data.json",
+        "daab74b1, snapshot, from-etcd/live-snapshot, from-etcd/data.json"
     })
     void newerFormatsRestoreWhole(String commit, String command, String source, String content) throws Exception {
         new Release(commit).unpackData(directory);
@@ -145,8 +145,8 @@ class ReleasedDataTest {
         "04b18252, archive",
         "039cfb60, snapshot",
         "039cfb60, archive",
-        "22c29f87, snapshot",
-        "22c29f87, archive"
+        "daab74b1, snapshot",
+        "daab74b1, archive"
     })
     void encryptedBackupsWithAllFeaturesRestoreWhole(String commit, String kind) throws Exception {
         new Release(commit).unpackData(directory);
@@ -156,7 +156,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"04b18252", "039cfb60", "22c29f87"})
+    @CsvSource({"04b18252", "039cfb60", "daab74b1"})
     void dataDirectoryWithAllFeaturesOpensWhole(String commit) throws Exception {
         new Release(commit).unpackData(directory);
         JsonNode expected = recorded("features/configuration.json");
@@ -179,9 +179,9 @@ class ReleasedDataTest {
     @CsvSource({
         "039cfb60, following, FOLLOWING, 15",
         "039cfb60, live, LIVE, 15",
-        "22c29f87, following, FOLLOWING, 16",
-        "22c29f87, live, LIVE, 16",
-        "22c29f87, complete, LIVE, 16"
+        "daab74b1, following, FOLLOWING, 16",
+        "daab74b1, live, LIVE, 16",
+        "daab74b1, complete, LIVE, 16"
     })
     void copyOfAnEtcdOpensWholeAndInItsPhase(String commit, String data, Phase phase, int level) throws Exception {
         new Release(commit).unpackData(directory);
@@ -197,7 +197,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"22c29f87, live, true", "22c29f87, complete, false"})
+    @CsvSource({"daab74b1, live, true", "daab74b1, complete, false"})
     void copyOfAnEtcdRemembersItsCutover(String commit, String data, boolean holdsLeases) throws Exception {
         new Release(commit).unpackData(directory);
         try (SingleNode node = new SingleNode(directory.resolve("from-etcd/" + data))) {
@@ -213,9 +213,9 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @CsvSource({
-        "22c29f87, stopped, 1, in-checkpoint",
-        "22c29f87, data, 2, in-checkpoint",
-        "22c29f87, data, 2, in-journal"
+        "daab74b1, stopped, 1, in-checkpoint",
+        "daab74b1, data, 2, in-checkpoint",
+        "daab74b1, data, 2, in-journal"
     })
     void fenceHoldsAndRetriesGetTheirFirstResults(String commit, String data, long fence, String session)
             throws Exception {
@@ -231,7 +231,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource("22c29f87")
+    @CsvSource("daab74b1")
     void dataDirectoryWithSessionsOpensWholeWithItsAuthors(String commit) throws Exception {
         new Release(commit).unpackData(directory);
         try (SingleNode node = new SingleNode(directory.resolve("sessions/data"))) {
@@ -241,7 +241,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"22c29f87, snapshot, snapshot", "22c29f87, snapshot, saved-snapshot", "22c29f87, archive, archive"})
+    @CsvSource({"daab74b1, snapshot, snapshot", "daab74b1, snapshot, saved-snapshot", "daab74b1, archive, archive"})
     void restoreKeepsTheAuthorsAndEndsTheSessionsAndTheFence(String commit, String command, String source)
             throws Exception {
         new Release(commit).unpackData(directory);
