@@ -16,9 +16,17 @@ class PlacementIT {
         return CommandLineRun.of((command + " --endpoints " + endpoint).split(" ", -1));
     }
 
+    /** Members judge their disks by their writes. A new member has made only a few, and its first one can be slow. */
+    private static void measureDisks(Member leader) {
+        for (int write = 0; write < 200; write++) {
+            assertThat(leader.http().put("key", new byte[1]).statusCode()).isBetween(200, 201);
+        }
+    }
+
     @Test
     void thePreferredMemberLeadsWhileItRuns(@TempDir Path directory) {
         try (TestCluster cluster = new TestCluster(3, directory).start()) {
+            measureDisks(cluster.awaitLeader());
             Member first = cluster.awaitLeader();
             Member preferred = cluster.member((first.index() + 1) % 3);
             String place = "member place " + preferred.name();
