@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -124,6 +125,7 @@ public final class HttpChannels implements Transport {
     public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap server) {
         if (!LocalPort.isUsed()) { // Netty would warn of the options of TCP for each local connection
             Transport.super.configure(options, domainSocket, server);
+            server.childOption(ChannelOption.SO_KEEPALIVE, null); // or Vert.x would switch TcpKeepalive off again
         }
     }
 
@@ -160,6 +162,7 @@ public final class HttpChannels implements Transport {
         public void channelRead(ChannelHandlerContext port, Object connection) {
             observer.accept((Channel) connection);
             if (((Channel) connection).isOpen()) {
+                TcpKeepalive.enable((Channel) connection);
                 port.fireChannelRead(connection);
             }
         }

@@ -38,7 +38,7 @@ record ClientPort(Listener listener, Server server) {
                     port.pipeline().addLast(new ConnectionLimit(gate, door));
                     return port;
                 })
-                .withChildOption(ChannelOption.SO_KEEPALIVE, listener.isUnix() ? null : true)
+                .withChildOption(ChannelOption.SO_KEEPALIVE, null) // left to TcpKeepalive: Unix sockets lack it
                 .directExecutor()
                 .flowControlWindow(Http2Intake.FIRST_WINDOW)
                 .maxInboundMetadataSize(HttpPort.MAX_HEADER_BYTES)

@@ -92,7 +92,7 @@ final class FlagTable {
             row(
                     IGNORED,
                     "grpc-keepalive-interval grpc-keepalive-timeout",
-                    "a silent client gets a ping after 2 hours and has 20 seconds to answer, as by default in etcd"),
+                    "as by default in etcd, a silent client gets a TCP keepalive after 30 seconds, and a ping after 2 hours"),
             row(IGNORED, "max-concurrent-streams", "a node sets the limit of each connection by its load"),
             row(IGNORED, "socket-reuse-address=false", "a node can always listen again right after a restart"),
             row(IGNORED, "socket-reuse-port=false", "a node shares its ports with no other process"),

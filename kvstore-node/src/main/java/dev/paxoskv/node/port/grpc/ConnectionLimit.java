@@ -3,6 +3,7 @@ package dev.paxoskv.node.port.grpc;
 import dev.paxoskv.node.admission.Gate;
 import dev.paxoskv.node.admission.GrpcDoor;
 import dev.paxoskv.node.network.Sockets;
+import dev.paxoskv.node.network.TcpKeepalive;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -22,6 +23,7 @@ public final class ConnectionLimit extends ChannelInboundHandlerAdapter {
         Channel connection = (Channel) accepted;
         if (gate.accept(connection)) {
             Sockets.readInTurns(connection);
+            TcpKeepalive.enable(connection);
             door.accepted(connection);
             context.fireChannelRead(connection);
         }
