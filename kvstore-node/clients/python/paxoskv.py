@@ -29,8 +29,8 @@ Text, bytes and durations
     `timedelta`, or a text such as "1m30s".
 
 Threads, forks and asyncio
-    Many threads can use a client, which reuses its connections. In a forked child, copies and watches continue on
-    connections of their own, and leases and locks stay with the parent. `async for` and `async with` work too.
+    Many threads can use a client, which reuses its connections. In a forked child, copies and watches continue at
+    their first use, and leases and locks stay with the parent. `async for` and `async with` work too.
 """
 
 from __future__ import annotations
@@ -3344,7 +3344,7 @@ class RenewedLease(_Held, _AsyncExit):
 
 # ===== _copy.py
 
-# An unused copy resumes this many seconds after a fork. The child may first close files, patch modules or call exec.
+# The delay of `resume_at_fork`. The child may first close files, patch modules or call exec.
 _RESUME_SECONDS = 0.5
 
 
@@ -3355,11 +3355,16 @@ class PrefixCopy(_AsyncExit):
     """
 
     def __init__(
-        self, transport: _Transport, prefix: bytes, on_change: Callable[[list[Change]], object] | None
+        self,
+        transport: _Transport,
+        prefix: bytes,
+        on_change: Callable[[list[Change]], object] | None,
+        resume_at_fork: bool = False,
     ) -> None:
         self._transport = transport
         self._prefix = prefix
         self._on_change = on_change
+        self._resume_at_fork = resume_at_fork
         self._state = state = _Following()
         self._guard = threading.Condition()
         self._entries: dict[bytes, Entry] = {}
@@ -3373,7 +3378,8 @@ class PrefixCopy(_AsyncExit):
         self._apply(next(updates))
         state.confirm()
         transport.at_shutdown.add(self.close)
-        _Timer.prepare()
+        if resume_at_fork:
+            _Timer.prepare()
         _FORKS.add_heir(self)
         _spawn("copy", lambda: self._follow(state, updates))
 
@@ -3430,7 +3436,8 @@ class PrefixCopy(_AsyncExit):
         if self._listening_thread == threading.get_ident():
             self._on_change = None  # it has forked, and would do so again in each child
             return  # another thread would keep that child from ending with sys.exit
-        _Timer(_RESUME_SECONDS, lambda: _resume_if_paused(paused)).start()
+        if self._resume_at_fork:
+            _Timer(_RESUME_SECONDS, lambda: _resume_if_paused(paused)).start()
 
     def _resume(self) -> None:
         _FORKS.notice()
@@ -3476,6 +3483,7 @@ class PrefixCopy(_AsyncExit):
     @property
     def failure(self) -> Exception | None:
         """The last failure since the copy was current."""
+        self._resume()
         return self._state.error
 
     def close(self) -> None:
@@ -3874,13 +3882,22 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
         )
         return Watch(self._transport, _Changes(self._transport, query, _bytes(key or prefix or "")))
 
-    def copy(self, prefix: Text, *, on_change: Callable[[list[Change]], object] | None = None) -> PrefixCopy:
+    def copy(
+        self,
+        prefix: Text,
+        *,
+        on_change: Callable[[list[Change]], object] | None = None,
+        resume_at_fork: bool = False,
+    ) -> PrefixCopy:
         """Lists the keys with a prefix, and keeps this copy current until it is closed.
 
         `on_change` runs in the thread of the copy: with all keys, and then with the changes of each revision. After a
         compaction, the copy lists the keys again, and passes the differences.
+
+        In a forked child, the copy and `on_change` rest until the child uses the copy. With `resume_at_fork`, they
+        continue in each child, also in one that only listens.
         """
-        return PrefixCopy(self._transport, _bytes(prefix), on_change)
+        return PrefixCopy(self._transport, _bytes(prefix), on_change, resume_at_fork)
 
     # --- leases and locks
 

@@ -10,6 +10,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 import unittest
 from contextlib import suppress
@@ -56,9 +57,34 @@ class RuntimeTest(WithMembers):
 
         self.patch("_thread", timers := mock.Mock())
         found = queue.SimpleQueue()
-        copy = self.client.copy("", on_change=lambda changes: changes and found.put(resumed_in_child()))
+        copy = self.client.copy(
+            "", on_change=lambda changes: changes and found.put(resumed_in_child()), resume_at_fork=True
+        )
         self.streams.get(timeout=LIMIT).emit(10, put("k"))
         self.assertEqual((0, 2), (found.get(timeout=LIMIT), resumed_in_child()))
+
+    def test_a_child_that_never_uses_a_copy_does_nothing(self) -> None:
+        self.patch("_thread", timers := mock.Mock())
+        copy = self.client.copy("", on_change=lambda _: None)
+        if not (child := os.fork()):
+            os._exit(timers.start_new_thread.call_count + threading.active_count() - 1)
+        self.assertEqual(0, os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
+        copy.close()
+
+    def test_the_first_use_in_a_child_resumes_the_copy_with_its_listener(self) -> None:
+        told: list[str] = []
+        copy = self.client.copy("", on_change=lambda changes: told.extend(change.key for change in changes))
+        self.streams.get(timeout=LIMIT)
+        if not (child := os.fork()):
+            try:
+                copy.get("k")
+                self.until(lambda: told == ["k"])
+                os._exit(0)
+            finally:
+                os._exit(1)
+        self.streams.get(timeout=LIMIT).emit(10, put("k"))
+        self.assertEqual(0, os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
+        self.assertEqual([], told, "only the stream of the child had the change")
 
     def test_a_finalizer_may_use_the_client_inside_the_fork_hook(self) -> None:
         forks = _Forks()

@@ -27,8 +27,8 @@ Text, bytes and durations
     `timedelta`, or a text such as "1m30s".
 
 Threads, forks and asyncio
-    Many threads can use a client, which reuses its connections. In a forked child, copies and watches continue on
-    connections of their own, and leases and locks stay with the parent. `async for` and `async with` work too.
+    Many threads can use a client, which reuses its connections. In a forked child, copies and watches continue at
+    their first use, and leases and locks stay with the parent. `async for` and `async with` work too.
 """
 
 from __future__ import annotations

@@ -351,13 +351,22 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
         )
         return Watch(self._transport, _Changes(self._transport, query, _bytes(key or prefix or "")))
 
-    def copy(self, prefix: Text, *, on_change: Callable[[list[Change]], object] | None = None) -> PrefixCopy:
+    def copy(
+        self,
+        prefix: Text,
+        *,
+        on_change: Callable[[list[Change]], object] | None = None,
+        resume_at_fork: bool = False,
+    ) -> PrefixCopy:
         """Lists the keys with a prefix, and keeps this copy current until it is closed.
 
         `on_change` runs in the thread of the copy: with all keys, and then with the changes of each revision. After a
         compaction, the copy lists the keys again, and passes the differences.
+
+        In a forked child, the copy and `on_change` rest until the child uses the copy. With `resume_at_fork`, they
+        continue in each child, also in one that only listens.
         """
-        return PrefixCopy(self._transport, _bytes(prefix), on_change)
+        return PrefixCopy(self._transport, _bytes(prefix), on_change, resume_at_fork)
 
     # --- leases and locks
 

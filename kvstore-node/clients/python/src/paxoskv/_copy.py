@@ -18,7 +18,7 @@ from ._model import Change, Entry
 from ._threads import _LOG, _spawn
 from ._transport import _Transport
 
-# An unused copy resumes this many seconds after a fork. The child may first close files, patch modules or call exec.
+# The delay of `resume_at_fork`. The child may first close files, patch modules or call exec.
 _RESUME_SECONDS = 0.5
 
 
@@ -29,11 +29,16 @@ class PrefixCopy(_AsyncExit):
     """
 
     def __init__(
-        self, transport: _Transport, prefix: bytes, on_change: Callable[[list[Change]], object] | None
+        self,
+        transport: _Transport,
+        prefix: bytes,
+        on_change: Callable[[list[Change]], object] | None,
+        resume_at_fork: bool = False,
     ) -> None:
         self._transport = transport
         self._prefix = prefix
         self._on_change = on_change
+        self._resume_at_fork = resume_at_fork
         self._state = state = _Following()
         self._guard = threading.Condition()
         self._entries: dict[bytes, Entry] = {}
@@ -47,7 +52,8 @@ class PrefixCopy(_AsyncExit):
         self._apply(next(updates))
         state.confirm()
         transport.at_shutdown.add(self.close)
-        _Timer.prepare()
+        if resume_at_fork:
+            _Timer.prepare()
         _FORKS.add_heir(self)
         _spawn("copy", lambda: self._follow(state, updates))
 
@@ -104,7 +110,8 @@ class PrefixCopy(_AsyncExit):
         if self._listening_thread == threading.get_ident():
             self._on_change = None  # it has forked, and would do so again in each child
             return  # another thread would keep that child from ending with sys.exit
-        _Timer(_RESUME_SECONDS, lambda: _resume_if_paused(paused)).start()
+        if self._resume_at_fork:
+            _Timer(_RESUME_SECONDS, lambda: _resume_if_paused(paused)).start()
 
     def _resume(self) -> None:
         _FORKS.notice()
@@ -150,6 +157,7 @@ class PrefixCopy(_AsyncExit):
     @property
     def failure(self) -> Exception | None:
         """The last failure since the copy was current."""
+        self._resume()
         return self._state.error
 
     def close(self) -> None:

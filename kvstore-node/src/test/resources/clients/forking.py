@@ -36,7 +36,7 @@ def patch_slowly(event: object, sleep: Callable[[float], None] = time.sleep) -> 
 
 client = paxoskv.Client(MEMBER, exactly_once=True)
 told: set[str] = set()
-copy = client.copy("k", on_change=lambda changes: told.update(change.key for change in changes))
+copy = client.copy("k", on_change=lambda changes: told.update(change.key for change in changes), resume_at_fork=True)
 watch, leaders, lease = client.watch(prefix="k"), client.observe("e"), client.lease(600)
 lease.on_loss(lambda: told.add("loss"))
 client.put("k0", "")
