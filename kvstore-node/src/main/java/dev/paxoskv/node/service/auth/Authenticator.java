@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service.auth;
 
+import static dev.paxoskv.node.service.auth.InvalidTokenException.quote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.replica.OwnWrites;
@@ -27,10 +28,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out who a client is, from a password or a token. Any thread may call; no call blocks. */
 public final class Authenticator implements AutoCloseable {
+    private static final Logger LOG = Logger.getLogger(Authenticator.class);
     private static final Duration KEY_CHECKS = Duration.ofSeconds(10);
     private static final String MAC = "HmacSHA256";
     private static final int MAC_KEY_BYTES = 32;
@@ -123,20 +126,67 @@ public final class Authenticator implements AutoCloseable {
         return hasher.run(from, "", password, new Object(), () -> passwords.hash(password));
     }
 
-    /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
+    /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. Logs the cause. */
     public Principal ofToken(String token) {
         return ofToken(token, node.auth());
     }
 
     /** The same with these users and keys. */
     public Principal ofToken(String token, AuthState auth) {
-        if (IssuedTokens.isOne(token)) {
-            Principal known = issued.verify(token, auth);
-            return shared != null && known.equals(Principal.INVALID) ? shared.verify(token, auth) : known;
+        try {
+            Principal principal = IssuedTokens.isOne(token) ? ofWebToken(token, auth) : ofOwnToken(token, auth);
+            explainIfStale(principal, auth);
+            return principal;
+        } catch (InvalidTokenException invalid) {
+            explain(invalid, auth);
+            return Principal.INVALID;
         }
+    }
+
+    private Principal ofOwnToken(String token, AuthState auth) throws InvalidTokenException {
         Principal principal = tokens.verify(token, auth);
         keepKeysInUse();
         return principal;
+    }
+
+    private Principal ofWebToken(String token, AuthState auth) throws InvalidTokenException {
+        if (shared == null) {
+            return issued.verify(token, auth);
+        }
+        if (!issued.hasIssuers()) {
+            return shared.verify(token, auth);
+        }
+        try {
+            return issued.verify(token, auth);
+        } catch (InvalidTokenException ofIssuer) {
+            try {
+                return shared.verify(token, auth);
+            } catch (InvalidTokenException ofKey) {
+                throw shared.wasVerified(token) ? ofKey : ofIssuer;
+            }
+        }
+    }
+
+    /** The state machine rejects such a principal, but cannot log. A credential above the revision is one that this node awaits. */
+    private static void explainIfStale(Principal principal, AuthState auth) {
+        User user = auth.user(principal.user());
+        if (principal.credential() > auth.revision()) {
+            return;
+        }
+        if (user == null) {
+            explain(InvalidTokenException.unknown(principal.user()), auth);
+        } else if (principal.credential() != Principal.CERTIFICATE && principal.credential() != user.credential()) {
+            explain(
+                    new InvalidTokenException("the password of " + quote(user.name()) + " has changed since the login"),
+                    auth);
+        }
+    }
+
+    /** The client learns no cause, because that would help to forge a token. Without authentication, tokens are ignored. */
+    private static void explain(InvalidTokenException invalid, AuthState auth) {
+        if (auth.isEnabled()) {
+            LOG.warnf("rejected a token: %s", invalid.getMessage());
+        }
     }
 
     /** Whether this token of a member names a key that this node does not know. */

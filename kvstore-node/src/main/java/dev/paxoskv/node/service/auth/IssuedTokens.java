@@ -1,5 +1,7 @@
 package dev.paxoskv.node.service.auth;
 
+import static dev.paxoskv.node.service.auth.InvalidTokenException.quote;
+
 import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.command.Principal;
@@ -11,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Logins with the JSON Web Tokens of other issuers. Any thread may call; no call blocks. */
 final class IssuedTokens implements AutoCloseable {
@@ -62,21 +63,21 @@ final class IssuedTokens implements AutoCloseable {
 
     private record Verified(List<String> users, long until, long expiry) {}
 
+    boolean hasIssuers() {
+        return !issuers.isEmpty();
+    }
+
     /** Whether this is a JSON Web Token. The tokens of nodes have no dots. */
     static boolean isOne(String token) {
         return token.indexOf('.') >= 0;
     }
 
     /**
-     * Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. If the cluster does not
-     * have the user, the principal is the first of the user's groups that exists as a user.
+     * Returns the principal of a token. If the cluster does not have the user, the principal is the first of the user's groups
+     * that exists as a user.
      */
-    Principal verify(String token, AuthState auth) {
-        Verified known = verified(token);
-        if (known == null) {
-            return Principal.INVALID;
-        }
-        List<String> users = known.users();
+    Principal verify(String token, AuthState auth) throws InvalidTokenException {
+        List<String> users = verified(token).users();
         return Principal.ofCertificate(users.stream()
                 .filter(user -> auth.user(user) != null)
                 .findFirst()
@@ -85,18 +86,18 @@ final class IssuedTokens implements AutoCloseable {
 
     /** Returns when a token expires, in milliseconds; 0 if it is not valid. */
     long expiryOf(String token) {
-        Verified known = verified(token);
-        return known == null ? 0 : known.expiry();
+        try {
+            return verified(token).expiry();
+        } catch (InvalidTokenException _) {
+            return 0;
+        }
     }
 
-    private @Nullable Verified verified(String token) {
+    private Verified verified(String token) throws InvalidTokenException {
         long now = millis.getAsLong();
         Verified known = verified.get(token);
         if (known == null || known.until() <= now) {
-            known = token.length() > MAX_TOKEN ? null : read(token, now);
-            if (known == null) {
-                return null;
-            }
+            known = read(token, now);
             if (verifiedBytes.addAndGet(token.length()) > MAX_VERIFIED_BYTES) {
                 verifiedBytes.set(token.length());
                 verified.clear();
@@ -106,28 +107,52 @@ final class IssuedTokens implements AutoCloseable {
         return known;
     }
 
-    private @Nullable Verified read(String token, long now) {
+    private Verified read(String token, long now) throws InvalidTokenException {
+        if (token.length() > MAX_TOKEN) {
+            throw new InvalidTokenException("it has " + token.length() + " characters, and the limit is " + MAX_TOKEN);
+        }
         String[] parts = token.split("\\.", -1);
         if (parts.length != 3) {
-            return null;
+            throw new InvalidTokenException("it has " + parts.length + " parts, but a signed JSON Web Token has 3");
         }
-        try {
-            Map<String, Object> header = json(parts[0]);
-            Map<String, Object> claims = json(parts[1]);
-            for (TokenIssuer issuer : issuers) {
-                TokenIssuer.Login login = issuer.hasIssued(claims) ? issuer.verify(header, claims, token) : null;
-                if (login != null) {
+        Map<String, Object> header = json(parts[0]);
+        Map<String, Object> claims = json(parts[1]);
+        InvalidTokenException rejection = null;
+        for (TokenIssuer issuer : issuers) {
+            try {
+                if (issuer.hasIssued(claims)) {
+                    TokenIssuer.Login login = issuer.verify(header, claims, token);
                     return new Verified(
                             login.users(), Math.min(login.expiry(), now + REMEMBERED.toMillis()), login.expiry());
                 }
+            } catch (InvalidTokenException invalid) {
+                rejection = invalid; // the same issuer may be listed again, with another client id
+            } catch (RuntimeException _) {
+                rejection = malformed();
             }
-        } catch (IOException | RuntimeException malformed) {
-            // not valid
         }
-        return null;
+        throw rejection != null
+                ? rejection
+                : new InvalidTokenException("its issuer (iss) is %s, but this node accepts %s"
+                        .formatted(
+                                quote(claims.get("iss")),
+                                hasIssuers()
+                                        ? issuers.stream()
+                                                .map(TokenIssuer::name)
+                                                .toList()
+                                        : "no issuer"));
     }
 
-    private static Map<String, Object> json(String part) throws IOException {
-        return KeySource.json(Base64.getUrlDecoder().decode(part), "the token");
+    /** The parser's own message would quote the token. */
+    private static Map<String, Object> json(String part) throws InvalidTokenException {
+        try {
+            return KeySource.json(Base64.getUrlDecoder().decode(part), "the token");
+        } catch (IOException | RuntimeException _) {
+            throw malformed();
+        }
+    }
+
+    private static InvalidTokenException malformed() {
+        return new InvalidTokenException("it is not a well-formed JSON Web Token");
     }
 }

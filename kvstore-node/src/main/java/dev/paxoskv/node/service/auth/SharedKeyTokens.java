@@ -1,5 +1,7 @@
 package dev.paxoskv.node.service.auth;
 
+import static dev.paxoskv.node.service.auth.InvalidTokenException.quote;
+
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.paxoskv.node.service.auth.TokenOptions.Keys;
@@ -98,30 +100,28 @@ final class SharedKeyTokens {
         return verified.getIfPresent(token) != null;
     }
 
-    /** Returns the principal of a token, or {@link Principal#INVALID}. A password that is newer than the token ends it. */
-    Principal verify(String token, AuthState auth) {
+    /** Returns the principal of a token. A password that is newer than the token ends it. */
+    Principal verify(String token, AuthState auth) throws InvalidTokenException {
         Map<String, Object> claims = claims(token);
-        if (claims == null
-                || !isCurrent(claims)
-                || !(claims.get("username") instanceof String name)
-                || name.isEmpty()) {
-            return Principal.INVALID;
+        if (claims == null) {
+            throw new InvalidTokenException("it is not signed with the shared key and " + keys.algorithm());
         }
+        if (!(claims.get("username") instanceof String name) || name.isEmpty()) {
+            throw new InvalidTokenException("its claim username has no user name");
+        }
+        Validity.of(claims).require(name, millis.getAsLong(), 0);
         if (claims.get(CREDENTIAL) instanceof Long credential) {
             return new Principal(name, credential);
         }
         User user = auth.user(name);
-        return user != null && claims.get("revision") instanceof Number known && known.longValue() >= user.credential()
-                ? new Principal(name, user.credential())
-                : Principal.INVALID;
-    }
-
-    private boolean isCurrent(Map<String, Object> claims) {
-        long now = millis.getAsLong() / 1000;
-        return claims.get("exp") instanceof Number end
-                && now < end.longValue()
-                && claims.getOrDefault("nbf", 0) instanceof Number start
-                && now >= start.longValue();
+        if (user == null) {
+            throw InvalidTokenException.unknown(name);
+        }
+        if (!(claims.get("revision") instanceof Number known) || known.longValue() < user.credential()) {
+            throw new InvalidTokenException("its claim revision is %s, but the password of %s has revision %d"
+                    .formatted(quote(claims.get("revision")), quote(name), user.credential()));
+        }
+        return new Principal(name, user.credential());
     }
 
     private @Nullable Map<String, Object> claims(String token) {

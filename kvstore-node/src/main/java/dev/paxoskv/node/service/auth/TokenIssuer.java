@@ -1,5 +1,7 @@
 package dev.paxoskv.node.service.auth;
 
+import static dev.paxoskv.node.service.auth.InvalidTokenException.quote;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,16 +76,34 @@ final class TokenIssuer {
         return options.issuer().equals(claims.get("iss"));
     }
 
-    /** Verifies a token. Returns null if it is not valid, or not for this cluster. */
-    @Nullable Login verify(Map<String, Object> header, Map<String, Object> claims, String token) {
+    /** Verifies that a token is valid, and for this cluster. */
+    Login verify(Map<String, Object> header, Map<String, Object> claims, String token) throws InvalidTokenException {
         long now = millis.getAsLong();
         String key = header.get("kid") instanceof String id ? id : "";
-        boolean signed = keys.verifies(key, token);
-        if (!signed && !keys.has(key)) {
+        KeySet known = keys;
+        boolean signed = known.verifies(key, token);
+        if (!signed && !known.has(key)) {
             refresh();
         }
         refreshIfOld();
-        return (signed && isForUs(claims.get("aud"))) ? login(claims, now) : null;
+        if (!signed) {
+            throw new InvalidTokenException(whyNotSigned(known, key, header.get("alg")));
+        }
+        if (!isForUs(claims.get("aud"))) {
+            throw new InvalidTokenException("its audience (aud) is %s, but this node expects the client id %s"
+                    .formatted(quote(claims.get("aud")), quote(options.audience())));
+        }
+        String user = userOf(claims);
+        return new Login(usersOf(user, claims), expiryOf(user, claims, now));
+    }
+
+    private String whyNotSigned(KeySet known, String key, @Nullable Object algorithm) {
+        if (known.equals(KeySet.EMPTY)) {
+            return "this node has not read the public keys of the issuer " + name() + " yet";
+        }
+        return key.isEmpty() || known.has(key)
+                ? "its signature (alg %s) does not match the keys of the issuer %s".formatted(quote(algorithm), name())
+                : "its key (kid) %s is not among the keys of the issuer %s".formatted(quote(key), name());
     }
 
     void refreshIfOld() {
@@ -98,20 +118,27 @@ final class TokenIssuer {
                 : options.audience().equals(audience);
     }
 
-    private @Nullable Login login(Map<String, Object> claims, long now) {
-        if (!(claims.get("exp") instanceof Number end)
-                || !(claims.getOrDefault("nbf", 0) instanceof Number start)
-                || !(claims.get(options.userClaim()) instanceof String user)
-                || user.isEmpty()
-                || (options.userClaim().equals("email") && !isEmailVerified(claims))
-                || posesAs(options.groupsPrefix(), options.userPrefix(), user)) {
-            return null;
+    private String userOf(Map<String, Object> claims) throws InvalidTokenException {
+        if (!(claims.get(options.userClaim()) instanceof String user) || user.isEmpty()) {
+            throw new InvalidTokenException("its claim " + options.userClaim() + " has no user name");
         }
-        long expiry = Math.clamp(end.longValue(), 0, Long.MAX_VALUE / 2000) * 1000 + LEEWAY_SECONDS * 1000;
-        boolean started = start.longValue() - LEEWAY_SECONDS <= now / 1000;
-        if (now >= expiry || !started) {
-            return null;
+        if (options.userClaim().equals("email") && !isEmailVerified(claims)) {
+            throw new InvalidTokenException("the issuer has not verified the address " + quote(user));
         }
+        if (posesAs(options.groupsPrefix(), options.userPrefix(), user)) {
+            throw new InvalidTokenException("the user " + quote(user) + " would get the prefix of groups");
+        }
+        return user;
+    }
+
+    /** Returns when a token that is valid now expires, in milliseconds. */
+    private static long expiryOf(String user, Map<String, Object> claims, long now) throws InvalidTokenException {
+        Validity validity = Validity.of(claims);
+        validity.require(user, now, LEEWAY_SECONDS);
+        return (validity.endSeconds() + LEEWAY_SECONDS) * 1000;
+    }
+
+    private List<String> usersOf(String user, Map<String, Object> claims) {
         List<String> users = new ArrayList<>();
         users.add(options.userPrefix() + user);
         groups(claims)
@@ -119,7 +146,7 @@ final class TokenIssuer {
                 .map(group -> options.groupsPrefix() + group)
                 .sorted()
                 .forEach(users::add);
-        return new Login(List.copyOf(users), expiry);
+        return List.copyOf(users);
     }
 
     /** Some providers send the claim as a string. Those that verify every address may omit it. */

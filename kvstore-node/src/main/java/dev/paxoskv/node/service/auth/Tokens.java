@@ -137,14 +137,11 @@ final class Tokens {
         }
     }
 
-    /** Returns the principal of a token, or {@link Principal#INVALID} if the token is not valid. */
-    Principal verify(String token, AuthState auth) {
+    /** Returns the principal of a token. */
+    Principal verify(String token, AuthState auth) throws InvalidTokenException {
         Verified known = verified.get(token);
         if (known == null) {
             known = read(token, auth);
-            if (known == null) {
-                return Principal.INVALID;
-            }
             if (verified.size() >= capacity) {
                 forgetTheOlderHalf();
             }
@@ -153,7 +150,7 @@ final class Tokens {
         long now = millis.getAsLong();
         long expiry = known.expiry().get();
         if (expiry < now && !elsewhere.isValid(known.digest(), now)) {
-            return Principal.INVALID;
+            throw InvalidTokenException.expired(known.principal().user(), Duration.ofMillis(now - expiry));
         }
         if (known.used().get() != now) {
             known.used().set(now);
@@ -242,10 +239,10 @@ final class Tokens {
         }
     }
 
-    private @Nullable Verified read(String text, AuthState auth) {
+    private Verified read(String text, AuthState auth) throws InvalidTokenException {
         byte[] token = decode(text);
         if (token == null) {
-            return null;
+            throw new InvalidTokenException("it has the format neither of a member's token nor of a JSON Web Token");
         }
         int length = token.length - SIGNATURE_BYTES;
         ByteBuffer content = ByteBuffer.wrap(token, 0, length);
@@ -254,7 +251,8 @@ final class Tokens {
         Principal principal =
                 new Principal(new String(token, FIXED_BYTES, length - FIXED_BYTES, UTF_8), content.getLong());
         if (auth.tokenKeys().stream().noneMatch(known -> idOf(known) == key && isSignedWith(known, token, length))) {
-            return null;
+            throw new InvalidTokenException(
+                    "no key of this cluster has signed it; it is damaged, from another cluster, or older than the keys");
         }
         return new Verified(principal, key, digestOf(token), new AtomicLong(expiry), new AtomicLong(Long.MIN_VALUE));
     }

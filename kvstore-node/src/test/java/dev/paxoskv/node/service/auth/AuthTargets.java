@@ -32,7 +32,7 @@ public final class AuthTargets {
                     new FuzzTarget(
                             "login token",
                             List.of(tokens.issue(new Principal("alice", 3)).getBytes(UTF_8)),
-                            Set.of(),
+                            Set.of(InvalidTokenException.class),
                             input -> tokens.verify(new String(input, UTF_8), AuthState.INITIAL)),
                     webTokens(issuer),
                     new FuzzTarget(
@@ -57,16 +57,22 @@ public final class AuthTargets {
                 List.of(new IssuerOptions(ISSUER, "kv", "sub", "", "groups", "", keys.toString(), null, null)),
                 () -> 0);
         String valid = token(issuer, UNSIGNED);
-        Await.until(
-                "the node reads the keys of the issuer",
-                Duration.ofMinutes(1),
-                () -> !issued.verify(valid, AuthState.INITIAL).equals(Principal.INVALID));
+        Await.until("the node reads the keys of the issuer", Duration.ofMinutes(1), () -> accepts(issued, valid));
         Files.delete(keys);
         return new FuzzTarget(
                 "JSON Web Token",
                 List.of(valid.getBytes(UTF_8), UNSIGNED.getBytes(UTF_8)),
-                Set.of(),
+                Set.of(InvalidTokenException.class),
                 input -> issued.verify(token(issuer, new String(input, UTF_8)), AuthState.INITIAL));
+    }
+
+    static boolean accepts(IssuedTokens issued, String token) {
+        try {
+            issued.verify(token, AuthState.INITIAL);
+            return true;
+        } catch (InvalidTokenException _) {
+            return false;
+        }
     }
 
     /**

@@ -141,7 +141,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void aTokenInUseOutlastsManyOthers() {
+    void aTokenInUseOutlastsManyOthers() throws InvalidTokenException {
         Tokens tokens = new Tokens(millis::get, Tokens.LIFE, 4);
         write(new Operation.AddTokenKey(tokens.publicKey()));
         Principal alice = new Principal("alice", 1);

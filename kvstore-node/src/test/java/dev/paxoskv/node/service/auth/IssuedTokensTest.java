@@ -233,7 +233,7 @@ class IssuedTokensTest {
     void aWithdrawnKeyIsDroppedWhileNoTokenArrives() {
         String old = issuer.sign(claims().put("exp", 2 * NOW_SECONDS));
         try (IssuedTokens idle = new IssuedTokens(List.of(issuer.options()), millis::get)) {
-            while (idle.verify(old, store.auth()).equals(Principal.INVALID)) {
+            while (!AuthTargets.accepts(idle, old)) {
                 Await.nextCheck();
             }
             node.close();
@@ -244,7 +244,7 @@ class IssuedTokensTest {
                 millis.addAndGet(TokenIssuer.REFRESH.toMillis() + 1);
                 Await.nextCheck();
             }
-            assertThat(idle.verify(old, store.auth())).isEqualTo(Principal.INVALID);
+            assertThat(AuthTargets.accepts(idle, old)).isFalse();
         }
     }
 
