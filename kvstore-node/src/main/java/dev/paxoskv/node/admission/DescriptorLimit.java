@@ -1,8 +1,9 @@
 package dev.paxoskv.node.admission;
 
+import dev.paxoskv.node.host.HostFeature;
+import dev.paxoskv.node.host.ProcFiles;
 import dev.paxoskv.node.memory.Build;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,8 +55,9 @@ final class DescriptorLimit {
 
     private static String limitsOfProcess() {
         try {
-            return Files.readString(Path.of("/proc/self/limits"));
-        } catch (IOException notLinux) {
+            return ProcFiles.read(Path.of("/proc/self/limits"));
+        } catch (IOException hidden) {
+            HostFeature.OPEN_FILE_LIMIT.reportMissing(hidden);
             return "";
         }
     }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.etcdclient;
 
+import dev.paxoskv.node.host.Volume;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -86,7 +87,7 @@ final class Spool implements AutoCloseable {
 
     /** Leaves as much space as it may take, because etcd may need the same disk. */
     static FileChannel create(Path directory, long fileLimit) throws IOException {
-        if (Files.createDirectories(directory).toFile().getUsableSpace() / 2 < fileLimit) {
+        if (new Volume(Files.createDirectories(directory)).freeBytes() / 2 < fileLimit) {
             throw new IOException(directory + " needs " + 2 * fileLimit + " free bytes");
         }
         return FileChannel.open(

@@ -4,6 +4,7 @@ import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.StatusRequest;
 import dev.paxoskv.node.etcdclient.StoreMember;
 import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.host.Volume;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.statemachine.AuthState;
@@ -41,7 +42,7 @@ final class SourceSnapshots {
         long size = member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
                 .getDbSize();
         // etcd may need the same disk
-        if (Files.createDirectories(directory).toFile().getUsableSpace() / 2 < size) {
+        if (new Volume(Files.createDirectories(directory)).freeBytes() / 2 < size) {
             throw new IOException(directory + " needs " + 2 * size + " free bytes");
         }
         long start = System.nanoTime();

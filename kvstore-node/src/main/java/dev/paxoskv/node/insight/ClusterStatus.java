@@ -38,15 +38,17 @@ public record ClusterStatus(
      * A member and its answer.
      *
      * @param status null if there is none; then the error says why
+     * @param host null without a status, and from an older version
      */
     public record Reported(
             Member member,
             boolean reachable,
             @Nullable MemberStatus status,
             @Nullable String error,
-            Pressure pressure) {
+            Pressure pressure,
+            HostReport.@Nullable Received host) {
         public Reported(Member member, boolean reachable, @Nullable MemberStatus status, @Nullable String error) {
-            this(member, reachable, status, error, Pressure.NONE);
+            this(member, reachable, status, error, Pressure.NONE, null);
         }
     }
 
@@ -145,6 +147,9 @@ public record ClusterStatus(
     public List<Alarm> notices() {
         return Stream.of(
                         Dangers.ofAccess(members).stream(),
+                        HostReport.notices(members.stream()
+                                .flatMap(each -> Stream.ofNullable(each.host()))
+                                .toList()),
                         Dangers.ofPlacement(allVoters().map(Reported::member).toList(), placements),
                         members.stream().flatMap(each -> Dangers.ofTls(each, false)))
                 .flatMap(notices -> notices)

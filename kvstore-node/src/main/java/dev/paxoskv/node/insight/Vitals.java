@@ -3,6 +3,7 @@ package dev.paxoskv.node.insight;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.node.host.HostFeature;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Placement;
@@ -49,6 +50,7 @@ public final class Vitals {
     private volatile Supplier<MemberStatus.Security> security = () -> MemberStatus.Security.UNKNOWN;
     private volatile @Nullable LongFunction<MemberStatus.Shares> shares;
 
+    private volatile Supplier<List<HostFeature.Missing>> missing = List::of;
     private volatile Placed placement = Placed.NOWHERE;
 
     private record Campaign(long round, String reason, long time) {}
@@ -105,6 +107,16 @@ public final class Vitals {
     /** Sets the function that divides the used bytes. It must not wait for the disk. */
     public void watchSpace(LongFunction<MemberStatus.Shares> divider) {
         shares = divider;
+    }
+
+    /** Sets the source of the features that the machine lacks. */
+    public void watchHost(Supplier<List<HostFeature.Missing>> source) {
+        missing = source;
+    }
+
+    /** Returns the report on the machine, at this time of day. */
+    public HostReport host(long clockMillis) {
+        return new HostReport(clockMillis, missing.get());
     }
 
     /** Sets this part of the report. */

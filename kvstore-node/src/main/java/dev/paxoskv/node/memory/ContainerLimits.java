@@ -1,16 +1,17 @@
 package dev.paxoskv.node.memory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.sun.management.OperatingSystemMXBean;
+import dev.paxoskv.node.host.HostFeature;
+import dev.paxoskv.node.host.ProcFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,10 +27,16 @@ public final class ContainerLimits {
     private static final Pattern MOUNT = Pattern.compile("\\S+ \\S+ \\S+ (\\S+) /(\\S*) .* - cgroup(2?) \\S* (\\S+)");
 
     private final Path root;
+    private final Consumer<Object> hidden;
 
-    /** Reads the files below this root of the file system. */
-    ContainerLimits(Path root) {
+    /**
+     * Reads the files below this root of the file system.
+     *
+     * @param hidden gets the cause if a limit may exist, but cannot be read
+     */
+    ContainerLimits(Path root, Consumer<Object> hidden) {
         this.root = root;
+        this.hidden = hidden;
     }
 
     /**
@@ -43,13 +50,14 @@ public final class ContainerLimits {
             return size(VARIABLE, setting, LEAST_LIMIT);
         }
         long machine = ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
-        return Math.min(machine, new ContainerLimits(Path.of("/")).memory());
+        return Math.min(machine, new ContainerLimits(Path.of("/"), HostFeature.MEMORY_LIMIT::reportMissing).memory());
     }
 
     /** Returns the number of processors that this process can keep busy, rounded up. */
     public static int processorsOfProcess() {
-        return (int)
-                Math.min(Runtime.getRuntime().availableProcessors(), new ContainerLimits(Path.of("/")).processors());
+        return (int) Math.min(
+                Runtime.getRuntime().availableProcessors(),
+                new ContainerLimits(Path.of("/"), HostFeature.CPU_LIMIT::reportMissing).processors());
     }
 
     /**
@@ -111,6 +119,9 @@ public final class ContainerLimits {
                 }
             }
         }
+        if (groups.stream().noneMatch(group -> Files.exists(group.resolve("cgroup.procs")))) {
+            hidden.accept("no control group is visible");
+        }
         return groups;
     }
 
@@ -139,10 +150,14 @@ public final class ContainerLimits {
         return text.matches("[1-9]\\d{0,17}") ? Long.parseLong(text) : NONE;
     }
 
-    private static String read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readAllBytes(), UTF_8).strip();
-        } catch (IOException absent) {
+    /** A group has only the files of its version and of its controllers. */
+    private String read(Path file) {
+        try {
+            return ProcFiles.read(file).strip();
+        } catch (IOException unreadable) {
+            if (!(unreadable instanceof NoSuchFileException) || file.startsWith(root.resolve("proc"))) {
+                hidden.accept(unreadable);
+            }
             return "";
         }
     }

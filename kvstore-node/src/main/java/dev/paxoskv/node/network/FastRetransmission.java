@@ -2,17 +2,11 @@ package dev.paxoskv.node.network;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.netty.channel.ChannelException;
+import dev.paxoskv.node.host.HostFeature;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.IntegerUnixChannelOption;
-import java.io.Closeable;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -83,27 +77,30 @@ public final class FastRetransmission {
         return wanted;
     }
 
+    /** Returns the first letters of the name, or nothing if the kernel does not tell. */
     private static String defaultCongestionControl() {
-        try {
-            return String.join("", Files.readAllLines(Path.of("/proc/sys/net/ipv4/tcp_congestion_control")));
-        } catch (IOException notLinux) {
-            return "";
-        }
+        ByteBuffer name = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder());
+        var _ = TcpOptions.work(HostFeature.TCP_CONGESTION, socket -> {
+            name.putInt(0, socket.getOption(CONGESTION_CONTROL));
+            return true;
+        });
+        return new String(name.array(), US_ASCII).trim();
     }
 
     /** Netty would close each connection with an option that the kernel rejects. */
     static Map<ChannelOption<Integer>, Integer> supported(Map<ChannelOption<Integer>, Integer> wanted) {
         Map<ChannelOption<Integer>, Integer> supported = new HashMap<>(wanted);
-        supported.entrySet().removeIf(option -> !Epoll.isAvailable() || !works(option.getKey(), option.getValue()));
+        supported
+                .entrySet()
+                .removeIf(option -> !TcpOptions.work(
+                        featureOf(option.getKey()), socket -> socket.setOption(option.getKey(), option.getValue())));
         return Map.copyOf(supported);
     }
 
-    private static boolean works(ChannelOption<Integer> option, int value) {
-        EpollSocketChannel trial = new EpollSocketChannel();
-        try (Closeable _ = trial.fd()::close) {
-            return trial.config().setOption(option, value);
-        } catch (ChannelException | IOException rejected) {
-            return false;
+    private static HostFeature featureOf(ChannelOption<Integer> option) {
+        if (option.equals(LINEAR_TIMEOUTS)) {
+            return HostFeature.TCP_LINEAR_TIMEOUTS;
         }
+        return option.equals(CONGESTION_CONTROL) ? HostFeature.TCP_CONGESTION : HostFeature.TCP_TIMEOUT_BOUNDS;
     }
 }

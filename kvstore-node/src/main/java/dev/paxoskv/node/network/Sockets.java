@@ -5,7 +5,6 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -24,7 +23,7 @@ import java.net.UnixDomainSocketAddress;
  * than Java's selector. Other systems use the selector, and so does Linux if the library cannot be loaded.
  */
 public final class Sockets {
-    private static final boolean EPOLL = Epoll.isAvailable();
+    private static final boolean EPOLL = EpollLibrary.isUsable();
     private static final int READS_IN_TURN = 1;
 
     private Sockets() {}

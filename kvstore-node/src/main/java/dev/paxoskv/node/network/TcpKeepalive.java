@@ -1,5 +1,6 @@
 package dev.paxoskv.node.network;
 
+import dev.paxoskv.node.host.HostFeature;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;
@@ -8,6 +9,8 @@ import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
+import java.io.IOException;
+import java.net.Socket;
 import jdk.net.ExtendedSocketOptions;
 
 /**
@@ -22,6 +25,16 @@ public final class TcpKeepalive {
     private static final int RETRY_SECONDS = 15;
 
     private TcpKeepalive() {}
+
+    /** Records whether the system refuses the times. */
+    static void tryTimes() {
+        try (Socket trial = new Socket()) {
+            trial.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, IDLE_SECONDS);
+            trial.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, RETRY_SECONDS);
+        } catch (IOException | UnsupportedOperationException refused) {
+            HostFeature.TCP_KEEPALIVE.reportMissing(refused);
+        }
+    }
 
     /** Enables the probes on an accepted connection. A Unix socket needs none. */
     public static void enable(Channel connection) {

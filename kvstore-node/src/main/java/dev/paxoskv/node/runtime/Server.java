@@ -122,6 +122,7 @@ public final class Server {
                 audit);
         metrics.reportTo(services.overview().connect(node::ask));
         metrics.vitals().watchSecurity(this::security);
+        HostCheck.start(metrics.vitals());
         metrics.vitals().place(config.placement());
         endpoint.serveReports(services.overview()::answer);
         watches.notifyBy(ProgressRule.of(config.progressInterval(), config.retention(), config.maxRevisions()));

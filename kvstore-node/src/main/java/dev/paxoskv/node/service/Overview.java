@@ -11,6 +11,7 @@ import dev.paxoskv.node.insight.ClusterStatus;
 import dev.paxoskv.node.insight.FlowLoad;
 import dev.paxoskv.node.insight.Flows;
 import dev.paxoskv.node.insight.FollowAlarms;
+import dev.paxoskv.node.insight.HostReport;
 import dev.paxoskv.node.insight.Pressure;
 import dev.paxoskv.node.insight.Timeline;
 import dev.paxoskv.node.insight.Usage;
@@ -94,8 +95,8 @@ public final class Overview {
     /** An older version answers with its status instead, which has no such field. */
     record Remembered(Timeline.@Nullable Past past) {}
 
-    /** A field beside those of the status. An older version does not send it, and ignores it. */
-    record Pressed(@Nullable Pressure pressure) {}
+    /** The fields beside those of the status. An older version does not send them, and ignores them. */
+    record Extras(@Nullable Pressure pressure, @Nullable HostReport host) {}
 
     /**
      * A question for the load.
@@ -261,10 +262,19 @@ public final class Overview {
     synchronized CompletableFuture<ClusterStatus> sharedStatus() {
         if (collecting == null || collecting.isDone()) {
             collected = new ConcurrentHashMap<>();
-            collecting = askAll(new Asked(null, false), collected::put)
+            Map<Member, Long> arrivals = new ConcurrentHashMap<>();
+            BiConsumer<Member, PeerReports.Answer> collect = collected::put;
+            long asked = System.currentTimeMillis();
+            collecting = askAll(
+                            new Asked(null, false),
+                            collect.andThen((member, _) -> arrivals.put(member, System.currentTimeMillis())))
                     .thenApplyAsync(
                             answers -> statusOf(answers.entrySet().stream()
-                                    .map(each -> reported(each.getKey(), each.getValue()))
+                                    .map(each -> reported(
+                                            each.getKey(),
+                                            each.getValue(),
+                                            asked,
+                                            arrivals.getOrDefault(each.getKey(), asked)))
                                     .toList()),
                             thread)
                     .thenApplyAsync(
@@ -286,15 +296,22 @@ public final class Overview {
                 FollowAlarms.of(access.follow(), System.currentTimeMillis()));
     }
 
-    private static ClusterStatus.Reported reported(Member member, PeerReports.Answer answer) {
+    private static ClusterStatus.Reported reported(
+            Member member, PeerReports.Answer answer, long askedMillis, long answeredMillis) {
         return switch (answer) {
-            case PeerReports.Report(byte[] bytes) ->
-                new ClusterStatus.Reported(
+            case PeerReports.Report(byte[] bytes) -> {
+                Extras extras = decode(bytes, Extras.class);
+                HostReport host = extras.host();
+                yield new ClusterStatus.Reported(
                         member,
                         true,
                         decode(bytes, MemberStatus.class),
                         null,
-                        Objects.requireNonNullElse(decode(bytes, Pressed.class).pressure(), Pressure.NONE));
+                        Objects.requireNonNullElse(extras.pressure(), Pressure.NONE),
+                        host == null
+                                ? null
+                                : new HostReport.Received(member.name(), host, askedMillis, answeredMillis));
+            }
             case PeerReports.Declined(String reason) -> new ClusterStatus.Reported(member, true, null, reason);
             case PeerReports.Unreachable(String reason) -> new ClusterStatus.Reported(member, false, null, reason);
         };
@@ -387,6 +404,7 @@ public final class Overview {
     private ObjectNode ownStatus() {
         ObjectNode status = PeerJson.MAPPER.valueToTree(
                 access.meter().vitals().report(access.node().status(), version, watches.watchers()));
+        status.putPOJO("host", access.meter().vitals().host(System.currentTimeMillis()));
         return status.putPOJO(
                 "pressure",
                 Pressure.of(

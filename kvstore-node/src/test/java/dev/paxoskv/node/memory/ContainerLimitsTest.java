@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,14 +17,16 @@ class ContainerLimitsTest {
     @TempDir
     Path root;
 
+    private final List<Object> hidden = new ArrayList<>();
+
     private void write(String file, String... lines) throws IOException {
         Files.createDirectories(root.resolve(file).getParent());
         Files.writeString(root.resolve(file), String.join("\n", lines) + "\n");
     }
 
     private void assertLimits(long memory, long processors) {
-        assertThat(new ContainerLimits(root).memory()).isEqualTo(memory);
-        assertThat(new ContainerLimits(root).processors()).isEqualTo(processors);
+        assertThat(new ContainerLimits(root, hidden::add).memory()).isEqualTo(memory);
+        assertThat(new ContainerLimits(root, hidden::add).processors()).isEqualTo(processors);
     }
 
     @Test
@@ -59,6 +63,23 @@ class ContainerLimitsTest {
         write("cg/memory/inner/memory.limit_in_bytes", "268435456");
         write("cg/cpu,cpuacct/cpu.cfs_quota_us", "25000");
         assertLimits(256 << 20, 1);
+    }
+
+    @Test
+    void distinguishesAGroupWithoutLimitsFromAHiddenOne() throws IOException {
+        write("proc/self/mountinfo", "35 24 0:30 / /cg rw - cgroup2 cgroup2 rw");
+        write("proc/self/cgroup", "0::/app");
+        assertLimits(Long.MAX_VALUE, Long.MAX_VALUE);
+        assertThat(hidden).containsOnly("no control group is visible");
+
+        hidden.clear();
+        write("cg/app/cgroup.procs", "1");
+        assertLimits(Long.MAX_VALUE, Long.MAX_VALUE);
+        assertThat(hidden).isEmpty();
+
+        Files.createFile(root.resolve("cg/app/memory.max"));
+        assertLimits(Long.MAX_VALUE, Long.MAX_VALUE);
+        assertThat(hidden).singleElement().asString().contains("memory.max is empty");
     }
 
     @ParameterizedTest

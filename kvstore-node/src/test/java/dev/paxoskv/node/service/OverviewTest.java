@@ -28,10 +28,12 @@ import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +89,28 @@ class OverviewTest {
         assertThat(overview.withoutSpace(Duration.ofMillis(1)))
                 .succeedsWithin(Duration.ofMinutes(1))
                 .isEqualTo(List.of());
+    }
+
+    @Test
+    void comparesTheClockOfAPeerUnlessItsVersionSendsNone() {
+        assertThat(noticesIfThePeerSends(report -> {})).isEmpty();
+        assertThat(noticesIfThePeerSends(report -> report.remove("host"))).isEmpty();
+        assertThat(noticesIfThePeerSends(report ->
+                        report.getJsonObject("host").put("clockMillis", System.currentTimeMillis() + 480_000)))
+                .containsExactly("clock_skew");
+    }
+
+    private List<String> noticesIfThePeerSends(Consumer<JsonObject> change) {
+        var _ = overview.connect((_, question) -> peer.overview()
+                .answer(question)
+                .thenApply(answer -> {
+                    JsonObject report = new JsonObject(new String(answer, UTF_8));
+                    change.accept(report);
+                    return new PeerReports.Report(report.encode().getBytes(UTF_8));
+                }));
+        return overview.sharedStatus().join().notices().stream()
+                .map(Alarm::code)
+                .toList();
     }
 
     @Test

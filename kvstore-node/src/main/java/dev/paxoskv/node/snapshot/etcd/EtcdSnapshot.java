@@ -1,5 +1,6 @@
 package dev.paxoskv.node.snapshot.etcd;
 
+import dev.paxoskv.node.host.Volume;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ImportedState;
@@ -91,7 +92,7 @@ public final class EtcdSnapshot implements AutoCloseable {
 
     private static FileChannel create(Path directory, long bytes) {
         try {
-            long free = Files.createDirectories(directory).toFile().getUsableSpace();
+            long free = new Volume(Files.createDirectories(directory)).freeBytes();
             if (free < bytes) {
                 throw new IOException("it needs " + bytes + " bytes, but only " + free + " are free");
             }

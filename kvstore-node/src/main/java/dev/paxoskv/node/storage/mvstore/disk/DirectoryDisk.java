@@ -1,11 +1,12 @@
 package dev.paxoskv.node.storage.mvstore.disk;
 
+import dev.paxoskv.node.host.HostFeature;
+import dev.paxoskv.node.host.Volume;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A directory of the file system. */
 public final class DirectoryDisk implements Disk {
@@ -27,12 +27,11 @@ public final class DirectoryDisk implements Disk {
     private static final int PAGE_BYTES = 4 << 10;
 
     private final Path directory;
-
-    /** Kept, because finding it reads the list of all mounted volumes. The free space is always that of the directory. */
-    private volatile @Nullable FileStore volume;
+    private final Volume volume;
 
     public DirectoryDisk(Path directory) {
         this.directory = directory;
+        volume = new Volume(directory);
     }
 
     @Override
@@ -82,12 +81,11 @@ public final class DirectoryDisk implements Disk {
 
     @Override
     public long freeBytes() throws IOException {
-        FileStore known = volume;
-        if (known == null) {
-            known = Files.getFileStore(directory);
-            volume = known;
+        long free = volume.freeBytes();
+        if (free == Volume.UNKNOWN_FREE_BYTES) {
+            HostFeature.FREE_SPACE.reportMissing("the volume of " + directory + " reports no size");
         }
-        return known.getUsableSpace();
+        return free;
     }
 
     @Override
