@@ -228,7 +228,7 @@ spec:
             severity: warning
           annotations:
             summary: A TLS file of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} expires soon
-            description: The {{ $labels.file }} of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} expires in {{ $value | humanizeDuration }}. Members do not start with an expired one. For a certificate, this may be the end of its CA, after which most clients reject it.
+            description: The {{ $labels.file }} of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} expires in {{ $value | humanizeDuration }}. Members and clients reject an expired certificate. For a certificate, this may be the end of its CA, after which most clients reject it.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvcertificateexpires
         - alert: PaxosKVLogDamaged
           # The series starts at 1, so increase() would miss the first damaged entry.

@@ -50,7 +50,7 @@ final class TlsSettings {
     /**
      * Creates the options from the settings.
      *
-     * @param self the addresses of this node, which its certificate must be valid for
+     * @param self the addresses of this node, which its certificate should be valid for
      * @param isAlone whether no other nodes are configured, so that the certificate is only used by servers
      * @throws ConfigException if a setting is missing or a file cannot be used
      */
@@ -58,7 +58,7 @@ final class TlsSettings {
         Sides sides = new TlsSettings(settings, self, isAlone, flaws).sides();
         Stream.concat(sides.clients().stream(), sides.peers().stream())
                 .distinct()
-                .forEach(options -> check(options, isAlone, flaws));
+                .forEach(options -> check(options, flaws));
         return sides;
     }
 
@@ -242,13 +242,9 @@ final class TlsSettings {
         };
     }
 
-    private static void check(TlsOptions options, boolean isAlone, Flaws.Collector flaws) {
+    private static void check(TlsOptions options, Flaws.Collector flaws) {
         try (TlsIdentity identity = new TlsIdentity(options)) {
             identity.findTruncatedFiles(flaws::add);
-            Optional<String> missing = identity.missingClientUsage();
-            if (missing.isPresent() && !isAlone) {
-                throw new ConfigException("cannot use TLS: " + missing.get());
-            }
         } catch (TlsException unusable) {
             throw new ConfigException("cannot use TLS: " + unusable.getMessage());
         }

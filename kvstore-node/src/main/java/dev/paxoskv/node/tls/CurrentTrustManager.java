@@ -93,6 +93,7 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
     }
 
     private void requireAllowed(X509Certificate[] chain) throws CertificateException {
+        chain[0].checkValidity(); // Java omits this for a certificate that is itself in the CA file
         if (revocations.get().includeAny(List.of(chain))) {
             throw new CertificateException("the certificate of " + chain[0].getSubjectX500Principal() + " is revoked");
         }

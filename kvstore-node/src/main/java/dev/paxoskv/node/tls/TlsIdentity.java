@@ -8,13 +8,16 @@ import dev.paxoskv.client.internal.tls.Revocations;
 import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.scope.PeriodicTasks;
 import dev.paxoskv.node.tls.CertificateSource.PemFiles;
+import dev.paxoskv.node.tls.NodeCertificate.Defect;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's certificate and key, the CA certificates that it trusts, and their revocation lists. Reloads the files when they
  * change: new connections use the new certificates, and existing connections continue. Thread-safe.
+ *
+ * <p>At the start, a defect of the certificate is only a warning, because the node has no other one. A reload adopts no new
+ * defect: open connections outlive a certificate, so an unusable one would cost the quorum only days after it was loaded.
  */
 public final class TlsIdentity implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(TlsIdentity.class);
@@ -41,26 +47,21 @@ public final class TlsIdentity implements AutoCloseable {
     private final PeriodicTasks timer = new PeriodicTasks("tls-reload");
     private volatile Revocations revocations = Revocations.NONE;
     private Set<String> lastProblems = Set.of();
+    private List<String> lastWarnings = List.of();
 
     /**
-     * Reads and checks the files.
+     * Reads the files.
      *
-     * @throws TlsException if a file cannot be used
+     * @throws TlsException if a file cannot be read, the key is not that of the certificate, or no trusted CA has signed a
+     *     revocation list
      */
     public TlsIdentity(TlsOptions options) throws TlsException {
-        this(options, NodeCertificate.read(options));
-    }
-
-    TlsIdentity(TlsOptions options, Credentials credentials) throws TlsException {
         this.options = options;
-        keys = new CurrentKeyManager(credentials);
+        keys = new CurrentKeyManager(NodeCertificate.read(options));
         members = trusting(options.authorities());
         Path clientAuthorities = options.clientAuthorities();
         clients = clientAuthorities == null ? members : trusting(clientAuthorities);
         revocations = readRevocations();
-        if (isRevoked(credentials.chain())) {
-            throw new TlsException("the certificate in " + options.certificate() + " is revoked: issue a new one");
-        }
     }
 
     private CurrentTrustManager trusting(@Nullable Path authorities) throws TlsException {
@@ -131,7 +132,8 @@ public final class TlsIdentity implements AutoCloseable {
     }
 
     /** Checks the files for changes in the background until this is closed. */
-    public void follow() {
+    public synchronized void follow() {
+        logNewWarnings();
         warnIfDistrusted();
         timer.every("TLS reload", options.reloadInterval(), this::reload);
     }
@@ -157,6 +159,30 @@ public final class TlsIdentity implements AutoCloseable {
             }
         }
         lastProblems = problems;
+        logNewWarnings();
+    }
+
+    private void logNewWarnings() {
+        List<String> warnings = warnings();
+        warnings.stream().filter(warning -> !lastWarnings.contains(warning)).forEach(LOG::warn);
+        lastWarnings = warnings;
+    }
+
+    /** Returns what is wrong now with the certificate and the revocation lists in use. */
+    List<String> warnings() {
+        return Stream.concat(defects(keys.credentials()).values().stream(), expired(revocations.lists().stream()))
+                .toList();
+    }
+
+    private Map<Defect, String> defects(Credentials credentials) {
+        return NodeCertificate.defects(credentials, options, revocations);
+    }
+
+    private Stream<String> expired(Stream<X509CRL> lists) {
+        Path file = options.revocationLists();
+        return file == null
+                ? Stream.empty()
+                : lists.flatMap(list -> Revocations.expired(list, file, Instant.now()).stream());
     }
 
     private void reloadMember() throws TlsException {
@@ -171,13 +197,14 @@ public final class TlsIdentity implements AutoCloseable {
 
     private void reloadFiles(PemFiles files) throws TlsException {
         Path trusted = options.authorities();
-        Credentials credentials = NodeCertificate.read(files, options.host(), keys.credentials());
+        Credentials credentials = Credentials.readPair(files.certificate(), files.key(), keys.credentials());
         List<X509Certificate> authorities = trusted == null ? List.of() : Pem.reload(trusted, members.authorities());
         boolean isRenewed = !credentials.equals(keys.credentials());
         if (isRenewed) {
             if (!Pem.reload(files.certificate(), keys.credentials().chain()).equals(credentials.chain())) {
                 throw new TlsException(options.certificate() + " changed while it was read");
             }
+            requireNoNewDefect(credentials);
             requireNoLossOfTrust(credentials, authorities);
         }
         boolean hasOtherAuthorities = trusted != null && trust(members, authorities, trusted);
@@ -190,19 +217,21 @@ public final class TlsIdentity implements AutoCloseable {
         }
     }
 
+    /** A defect that the current certificate has too must not prevent its renewal. */
+    private void requireNoNewDefect(Credentials next) throws TlsException {
+        Set<Defect> current = defects(keys.credentials()).keySet();
+        for (Map.Entry<Defect, String> defect : defects(next).entrySet()) {
+            if (!current.contains(defect.getKey())) {
+                throw new TlsException(defect.getValue());
+            }
+        }
+    }
+
     /**
      * Members usually share one CA file, so they would reject a certificate that this node rejects. This does not hold if
      * the file lists only the issuers of the other members, which shows in that it rejects the current certificate too.
-     * Likewise, a single node that has started without the usage for clients can renew without it.
      */
     private void requireNoLossOfTrust(Credentials next, List<X509Certificate> authorities) throws TlsException {
-        if (isRevoked(next.chain())) {
-            throw new TlsException("the certificate in " + options.certificate() + " is revoked: issue a new one");
-        }
-        Optional<String> missing = NodeCertificate.missingClientUsage(next.certificate(), options);
-        if (missing.isPresent() && missingClientUsage().isEmpty()) {
-            throw new TlsException(missing.get());
-        }
         Optional<String> distrust = distrust(next, authorities);
         if (distrust.isPresent()
                 && distrust(keys.credentials(), members.authorities()).isEmpty()) {
@@ -210,13 +239,18 @@ public final class TlsIdentity implements AutoCloseable {
         }
     }
 
+    /** Most defects also fail the verification, whose advice to add a CA would then be wrong. */
     private void warnIfDistrusted() {
-        rejectionByMembers().ifPresent(LOG::warn);
+        if (defects(keys.credentials()).isEmpty()) {
+            distrust(keys.credentials(), members.authorities()).ifPresent(LOG::warn);
+        }
     }
 
     /** Returns why members with the settings of this node would reject its certificate; empty if they would not. */
     public Optional<String> rejectionByMembers() {
-        return missingClientUsage().or(() -> distrust(keys.credentials(), members.authorities()));
+        return defects(keys.credentials()).values().stream()
+                .findFirst()
+                .or(() -> distrust(keys.credentials(), members.authorities()));
     }
 
     private Optional<String> distrust(Credentials credentials, List<X509Certificate> authorities) {
@@ -260,6 +294,13 @@ public final class TlsIdentity implements AutoCloseable {
     private void reloadRevocations() throws TlsException {
         Revocations next = readRevocations();
         if (!next.equals(revocations)) {
+            // an expired list that is in use already must not delay the new list of another CA
+            Optional<String> outdated = expired(next.lists().stream()
+                            .filter(list -> !revocations.lists().contains(list)))
+                    .findFirst();
+            if (outdated.isPresent()) {
+                throw new TlsException(outdated.get());
+            }
             revocations = next;
             LOG.infof("loaded %d revocation lists from %s", next.lists().size(), options.revocationLists());
         }

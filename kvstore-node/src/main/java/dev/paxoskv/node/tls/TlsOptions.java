@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param mode whether to accept plain text too
  * @param protectsAdministration whether administration needs the certificate of the user root even without users
  * @param reloadInterval how often the files are checked for changes
- * @param host the host of the node's peer address, which its certificate must be valid for; empty if it is not known
+ * @param host the host of the node's peer address, which its certificate should be valid for; empty if it is not known
  * @param clientAuthorities the PEM file with the only CA certificates that verify clients; null for those of the members
  * @param revocationLists the file with revocation lists for members and clients; null for none
  * @param requiresClientCertificate whether clients without a valid certificate are rejected

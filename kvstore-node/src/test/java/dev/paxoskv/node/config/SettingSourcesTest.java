@@ -140,7 +140,7 @@ class SettingSourcesTest {
     }
 
     @Test
-    void onlyASingleNodeStartsWithACertificateForServers() throws IOException {
+    void everyNodeStartsWithACertificateForServers() throws IOException {
         TestAuthority authority = new TestAuthority(directory, "cluster");
         Issued node = authority.issue("node", Extension.LOOPBACK, Extension.ONLY_SERVER);
         String certificate = "TLS_CERT_FILE=" + node.certificate();
@@ -149,7 +149,9 @@ class SettingSourcesTest {
         String address = "ADDR=127.0.0.1:5001";
         assertThat(config(certificate, key, ca, address, "ID=1").tls()).isPresent();
         for (String others : List.of("PEERS=2=b:5002", "CLUSTER_SEEDS=b:3000", "CLUSTER_MODE=managed")) {
-            rejects("lacks the extended key usage clientAuth", certificate, key, ca, address, "ID=1", others);
+            assertThat(config(certificate, key, ca, address, "ID=1", "NAME=a", others)
+                            .tls())
+                    .isPresent();
         }
     }
 

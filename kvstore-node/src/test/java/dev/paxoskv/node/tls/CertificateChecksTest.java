@@ -13,8 +13,8 @@ import dev.paxoskv.node.tls.TestAuthority.Issued;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that unusable certificates and revocation lists stop the start, and are not adopted by a reload. */
+/** Tests which defects of certificates and revocation lists stop the start, and that a reload adopts no new defect. */
 class CertificateChecksTest {
     @TempDir
     Path directory;
@@ -76,9 +76,49 @@ class CertificateChecksTest {
         LOOPBACK           | ONLY_KEY_AGREEMENT | lacks the key usage digitalSignature
         ONLY_KEY_AGREEMENT | SERVER_AND_CLIENT  | is not valid for 127.0.0.1
         """)
-    void anUnusableCertificateIsNeverUsed(Extension first, Extension second, String reason) throws IOException {
+    void aDefectPreventsAReloadButNoStart(Extension first, Extension second, String reason) throws IOException {
         assertThat(adopts(authority.issue("node", first, second))).isFalse();
-        doesNotStart(reason);
+        startsWithWarningUntilRenewed(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2001, 2002, expired on", "2098, 2099, is valid only from"})
+    void aWrongPeriodPreventsAReloadButNoStart(int first, int last, String reason) throws IOException {
+        assertThat(adopts(authority.issue("node", startOf(first), startOf(last), Extension.LOOPBACK)))
+                .isFalse();
+        startsWithWarningUntilRenewed(reason);
+    }
+
+    private static Instant startOf(int year) {
+        return Instant.parse(year + "-01-01T00:00:00Z");
+    }
+
+    @Test
+    void aNodeAtAnotherHostRenewsAndChangesItsAuthoritiesButAdoptsNoFurtherDefect() throws IOException {
+        assertThat(adopts(authority.issue("node", Extension.SERVER_AND_CLIENT))).isFalse();
+        identity = new TlsIdentity(options);
+
+        Files.writeString(
+                authority.certificate(), Files.readString(new TestAuthority(directory, "next").certificate()), APPEND);
+        identity.reload();
+        assertThat(identity.trustManager().getAcceptedIssuers()).hasSize(2);
+        assertThat(adopts(authority.issue("node", Extension.SERVER_AND_CLIENT))).isTrue();
+        assertThat(adopts(authority.issue("node", Extension.ONLY_CLIENT))).isFalse();
+    }
+
+    @Test
+    void anExpiredCertificateIsRejectedEvenIfTheCaFileHasIt() throws IOException, CertificateException {
+        X509Certificate[] current = chainOf(authority.node());
+        X509Certificate[] expired = chainOf(authority.issue("node", startOf(2002), Extension.LOOPBACK));
+        CurrentTrustManager trust = new CurrentTrustManager(List.of(current[0], expired[0]));
+
+        trust.checkClientTrusted(current, "UNKNOWN");
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() -> trust.checkClientTrusted(expired, "UNKNOWN"));
+    }
+
+    private static X509Certificate[] chainOf(Issued issued) throws TlsException {
+        return Pem.certificates(issued.certificate()).toArray(X509Certificate[]::new);
     }
 
     @Test
@@ -116,12 +156,12 @@ class CertificateChecksTest {
     }
 
     @Test
-    void aRevokedCertificateIsNeverUsed() throws IOException {
+    void aRevocationPreventsAReloadButNoStart() throws IOException {
         Issued renewed = authority.node();
         Files.writeString(lists, authority.revoking(renewed.serial()));
         identity.reload();
         assertThat(adopts(renewed)).isFalse();
-        doesNotStart("is revoked");
+        startsWithWarningUntilRenewed("is revoked");
     }
 
     @Test
@@ -150,8 +190,6 @@ class CertificateChecksTest {
         Files.writeString(lists, authority.revoking(user.serial()));
         identity.reload();
 
-        Files.write(lists, authority.revocationList(Instant.now().minus(Duration.ofHours(1))));
-        keepsRevoked(user, "expired on");
         Files.writeString(lists, new TestAuthority(directory, "cluster").revoking());
         keepsRevoked(user, "is not signed by a trusted CA");
         Files.writeString(lists, authority.revoking() + authority.revoking().substring(0, 50));
@@ -163,6 +201,32 @@ class CertificateChecksTest {
         keepsRevoked(user, "has no valid revocation list");
         Files.delete(lists);
         keepsRevoked(user, "does not exist");
+    }
+
+    @Test
+    void anExpiredListReplacesNoOtherButAppliesAtTheStart() throws IOException {
+        Issued alice = authority.user("alice");
+        Issued bob = authority.user("bob");
+        String expired = authority.revoking(startOf(2002), alice.serial());
+        Files.writeString(lists, expired);
+        identity.reload();
+        assertThat(isRevoked(alice)).isFalse();
+
+        identity = new TlsIdentity(options);
+        assertThat(identity.warnings()).singleElement().asString().contains("revocation list", "expired on");
+        assertThat(isRevoked(alice)).isTrue();
+
+        Files.writeString(lists, expired + authority.revoking(bob.serial()));
+        identity.reload();
+        assertThat(isRevoked(bob)).isTrue();
+    }
+
+    private void startsWithWarningUntilRenewed(String reason) throws IOException {
+        assertThat(identity.warnings()).isEmpty();
+        identity = new TlsIdentity(options);
+        assertThat(identity.warnings()).anyMatch(warning -> warning.contains(reason));
+        assertThat(adopts(authority.node())).isTrue();
+        assertThat(identity.warnings()).isEmpty();
     }
 
     private void keepsRevoked(Issued user, String reason) throws TlsException {

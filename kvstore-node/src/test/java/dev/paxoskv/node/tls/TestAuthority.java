@@ -96,7 +96,7 @@ public final class TestAuthority {
 
     /** Certifies the name and key of a CA, which may be this one, with another end. Returns PEM. */
     public String recertify(TestAuthority subject, Instant end) {
-        return certify(++serials, subject.name, subject.keys, end, Extension.AUTHORITY);
+        return certify(++serials, subject.name, subject.keys, START, end, Extension.AUTHORITY);
     }
 
     /** Returns the serial number of the CA certificate. */
@@ -121,9 +121,14 @@ public final class TestAuthority {
 
     /** The same with an expiry. */
     public Issued issue(String subject, Instant end, Extension... extensions) throws IOException {
+        return issue(subject, START, end, extensions);
+    }
+
+    /** The same with the beginning of the validity. */
+    public Issued issue(String subject, Instant start, Instant end, Extension... extensions) throws IOException {
         KeyPair own = newKeys();
         int serial = ++serials;
-        String chain = certify(serial, subject, own, end, extensions) + (isIntermediate ? pem : "");
+        String chain = certify(serial, subject, own, start, end, extensions) + (isIntermediate ? pem : "");
         return new Issued(
                 serial,
                 Files.writeString(directory.resolve(serial + ".pem"), chain),
@@ -149,7 +154,12 @@ public final class TestAuthority {
 
     /** Returns a current revocation list as PEM. */
     public String revoking(int... revoked) {
-        return pem("X509 CRL", revocationList(END, revoked));
+        return revoking(END, revoked);
+    }
+
+    /** The same with an expiry. */
+    String revoking(Instant expiry, int... revoked) {
+        return pem("X509 CRL", revocationList(expiry, revoked));
     }
 
     /** Returns a revocation list as DER. */
@@ -163,10 +173,11 @@ public final class TestAuthority {
     }
 
     private String certify(int serial, String subject, KeyPair its, Extension... extensions) {
-        return certify(serial, subject, its, END, extensions);
+        return certify(serial, subject, its, START, END, extensions);
     }
 
-    private String certify(int serial, String subject, KeyPair its, Instant end, Extension... extensions) {
+    private String certify(
+            int serial, String subject, KeyPair its, Instant start, Instant end, Extension... extensions) {
         return pem(
                 "CERTIFICATE",
                 signed(Der.sequence(
@@ -174,7 +185,7 @@ public final class TestAuthority {
                         Der.integer(serial),
                         ECDSA_WITH_SHA256,
                         name(name),
-                        Der.sequence(time(START), time(end)),
+                        Der.sequence(time(start), time(end)),
                         name(subject),
                         its.getPublic().getEncoded(),
                         element(
@@ -215,7 +226,7 @@ public final class TestAuthority {
     }
 
     private static byte[] name(String commonName) {
-        return new X500Principal("CN=" + commonName).getEncoded();
+        return new X500Principal(commonName.isEmpty() ? "" : "CN=" + commonName).getEncoded();
     }
 
     private static byte[] time(Instant time) {

@@ -137,11 +137,7 @@ public enum TestCertificates {
 
     /** Returns the TLS of a node with these files, even if the certificate is not that of a node. */
     public NodeTls node() {
-        try {
-            return new NodeTls(new TlsIdentity(options(), Credentials.read(certificate(), key())), false);
-        } catch (TlsException unusable) {
-            throw new IllegalStateException(unusable);
-        }
+        return new NodeTls(identity(options()), false);
     }
 
     /** Reads valid files. */

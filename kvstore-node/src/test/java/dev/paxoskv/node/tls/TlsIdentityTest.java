@@ -45,8 +45,26 @@ class TlsIdentityTest {
         rejects(node.certificate(), text, node.authority(), "text.pem has no private key");
         rejects(node.certificate(), encrypted, node.authority(), "is encrypted");
         rejects(node.certificate(), TestCertificates.USER.key(), node.authority(), "does not match the certificate");
-        rejects(TestCertificates.EXPIRED.certificate(), TestCertificates.EXPIRED.key(), node.authority(), "expired on");
         rejects(node.certificate(), node.key(), none, "none.pem does not exist");
+    }
+
+    @Test
+    void aClientStillRejectsItsOwnExpiredCertificate() {
+        assertThatExceptionOfType(TlsException.class)
+                .isThrownBy(() -> credentials(TestCertificates.EXPIRED))
+                .withMessageContaining("expired on");
+    }
+
+    @Test
+    void asksForACommonNameOnlyIfASubjectIsMissing() throws IOException {
+        TestAuthority named = new TestAuthority(directory, "named");
+        for (TestAuthority.Issued issued :
+                List.of(new TestAuthority(directory, "").node(), named.issue("", TestAuthority.Extension.LOOPBACK))) {
+            rejects(issued.certificate(), issued.key(), named.certificate(), "issue both with a common name");
+        }
+        Path damaged = Files.writeString(
+                directory.resolve("damaged.pem"), "-----BEGIN CERTIFICATE-----\nMAMCAQE=\n-----END CERTIFICATE-----\n");
+        rejects(damaged, named.node().key(), named.certificate(), "is damaged");
     }
 
     @ParameterizedTest
@@ -120,9 +138,9 @@ class TlsIdentityTest {
         TestCertificates node = TestCertificates.NODE;
         Credentials inUse = credentials(node);
 
-        assertThat(Credentials.read(node.certificate(), node.key(), inUse)).isSameAs(inUse);
+        assertThat(Credentials.readPair(node.certificate(), node.key(), inUse)).isSameAs(inUse);
         assertThatExceptionOfType(TlsException.class)
-                .isThrownBy(() -> Credentials.read(node.certificate(), TestCertificates.USER.key(), inUse))
+                .isThrownBy(() -> Credentials.readPair(node.certificate(), TestCertificates.USER.key(), inUse))
                 .withMessageContaining("does not match");
     }
 

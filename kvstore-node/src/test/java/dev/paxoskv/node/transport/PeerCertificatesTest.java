@@ -48,6 +48,31 @@ class PeerCertificatesTest {
     }
 
     @Test
+    void aDefectWithWhichANodeStartsLetsItIntoNoCluster() throws IOException, InterruptedException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        try (TestNode member = node(new TlsIdentity(cluster.options(cluster.node(), null, null, false)))) {
+            for (Issued defective : List.of(
+                    cluster.issue("expired", Instant.parse("2002-01-01T00:00:00Z"), Extension.LOOPBACK),
+                    cluster.issue("early", TestAuthority.END.minusSeconds(1), TestAuthority.END, Extension.LOOPBACK),
+                    cluster.issue("server", Extension.LOOPBACK, Extension.ONLY_SERVER))) {
+                assertThat(isAdmitted(member, context(defective, cluster))).isFalse();
+            }
+            assertThat(isAdmitted(member, context(cluster.node(), cluster))).isTrue();
+        }
+    }
+
+    @Test
+    void aNodeWithADefectiveCertificateStillVerifiesItsCallers() throws IOException, InterruptedException {
+        TestAuthority cluster = new TestAuthority(directory, "cluster");
+        Issued onlyServer = cluster.issue("node", Extension.LOOPBACK, Extension.ONLY_SERVER);
+        try (TestNode node = node(new TlsIdentity(cluster.options(onlyServer, null, null, false)))) {
+            assertThat(isAdmitted(node, context(cluster.node(), cluster))).isTrue();
+            assertThat(isAdmitted(node, context(new TestAuthority(directory, "other").node(), cluster)))
+                    .isFalse();
+        }
+    }
+
+    @Test
     void aRevokedMemberIsRejectedEvenIfItResumesItsSession() throws IOException, InterruptedException {
         TestAuthority cluster = new TestAuthority(directory, "cluster");
         Path lists = Files.writeString(directory.resolve("crl.pem"), cluster.revoking());
@@ -117,7 +142,8 @@ class PeerCertificatesTest {
     }
 
     @Test
-    void anUnusableSecondCertificateIsAnErrorOnlyIfTheFirstCannotReplaceIt() throws IOException, InterruptedException {
+    void anUnreadableSecondCertificateIsAnErrorOnlyIfTheFirstCannotReplaceIt()
+            throws IOException, InterruptedException {
         TestAuthority cluster = new TestAuthority(directory, "cluster");
         Issued withoutHost = cluster.user("caller");
         for (Issued unusable : List.of(
@@ -128,8 +154,15 @@ class PeerCertificatesTest {
             assertThat(connectTwo(flags)).isEqualTo(TestAuthority.END);
             assertThat(flags.warnings()).anyMatch(warning -> warning.contains("cannot use the client certificate"));
         }
+        assertThat(withClientCertificate(cluster, Extension.ONLY_SERVER, withoutHost)
+                        .config()
+                        .peerTls())
+                .hasValueSatisfying(options -> assertThat(options.outgoing()).isPresent());
+        Files.delete(withoutHost.key());
+        assertThat(connectTwo(withClientCertificate(cluster, Extension.SERVER_AND_CLIENT, withoutHost)))
+                .isEqualTo(TestAuthority.END);
         assertThatThrownBy(withClientCertificate(cluster, Extension.ONLY_SERVER, withoutHost)::config)
-                .hasMessageContaining("is not valid for 127.0.0.1");
+                .hasMessageContaining("does not exist");
     }
 
     private static Translated withClientCertificate(TestAuthority cluster, Extension usageOfFirst, Issued second)

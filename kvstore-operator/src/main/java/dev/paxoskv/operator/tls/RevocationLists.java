@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks certificate revocation lists by the rules of a node, which does not start with an unusable one. */
+/** Checks certificate revocation lists by the rules of a node, which loads no unusable one. */
 final class RevocationLists {
 
     private RevocationLists() {}

@@ -30,6 +30,21 @@ public final class CertificateRules {
         return now.isBefore(certificate.getNotBefore().toInstant());
     }
 
+    /** Returns the message for a certificate that has expired; empty if it has not. */
+    public static Optional<String> expired(X509Certificate certificate, String name, Instant now) {
+        return hasExpired(certificate, now)
+                ? Optional.of(name + " expired on " + certificate.getNotAfter().toInstant() + ": renew it")
+                : Optional.empty();
+    }
+
+    /** Like {@link #expired}, for a certificate whose validity has not begun. */
+    public static Optional<String> notYetValid(X509Certificate certificate, String name, Instant now) {
+        return isNotYetValid(certificate, now)
+                ? Optional.of(name + " is valid only from "
+                        + certificate.getNotBefore().toInstant() + ": check the clock of this host")
+                : Optional.empty();
+    }
+
     /**
      * Returns why a member cannot accept connections with this certificate; empty if its usages permit that.
      *

@@ -5,6 +5,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +22,17 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
      * @throws TlsException if a file cannot be read, the certificate is not valid now, or the key does not match it
      */
     public static Credentials read(Path certificate, Path key) throws TlsException {
-        return read(certificate, key, null);
+        Credentials credentials = readPair(certificate, key, null);
+        requireValid(credentials.certificate(), certificate);
+        return credentials;
     }
 
-    /** Reads the files again. Returns {@code checked} if they still contain it, which saves a signature and its verification. */
-    public static Credentials read(Path certificate, Path key, @Nullable Credentials checked) throws TlsException {
+    /**
+     * The same, whether or not the certificate is valid now. Returns {@code checked} if the files still contain it, which saves
+     * a signature and its verification.
+     */
+    public static Credentials readPair(Path certificate, Path key, @Nullable Credentials checked) throws TlsException {
         List<X509Certificate> chain = Pem.certificates(certificate);
-        requireValid(chain.get(0), certificate);
         Credentials credentials =
                 new Credentials(chain, Pem.key(key, chain.get(0).getPublicKey()));
         if (checked != null && checked.equals(credentials)) {
@@ -41,13 +46,11 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key) {
 
     private static void requireValid(X509Certificate certificate, Path file) throws TlsException {
         Instant now = Instant.now();
-        if (CertificateRules.hasExpired(certificate, now)) {
-            throw new TlsException("the certificate in " + file + " expired on "
-                    + certificate.getNotAfter().toInstant() + ": renew it");
-        }
-        if (CertificateRules.isNotYetValid(certificate, now)) {
-            throw new TlsException("the certificate in " + file + " is valid only from "
-                    + certificate.getNotBefore().toInstant() + ": check the clock of this host");
+        String name = "the certificate in " + file;
+        Optional<String> problem = CertificateRules.expired(certificate, name, now)
+                .or(() -> CertificateRules.notYetValid(certificate, name, now));
+        if (problem.isPresent()) {
+            throw new TlsException(problem.get());
         }
     }
 

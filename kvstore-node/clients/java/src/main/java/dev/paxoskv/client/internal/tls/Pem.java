@@ -31,6 +31,10 @@ public final class Pem {
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN [A-Z0-9 ]+-----");
+
+    /** The ways in which Java rejects a certificate without a subject. It reports the cause only as text. */
+    private static final Pattern NAMELESS = Pattern.compile("Empty (issuer|subject) DN|subject field is empty");
+
     private static final int MAX_BYTES = 16 << 20;
 
     private Pem() {}
@@ -95,6 +99,10 @@ public final class Pem {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
         } catch (CertificateException damaged) {
+            if (NAMELESS.matcher(String.valueOf(damaged.getMessage())).find()) {
+                throw new TlsException("a certificate in " + file + " or its issuer has no subject, which Java"
+                        + " requires: issue both with a common name (commonName in cert-manager)");
+            }
             throw new TlsException("a certificate in " + file + " is damaged: " + damaged.getMessage());
         }
     }

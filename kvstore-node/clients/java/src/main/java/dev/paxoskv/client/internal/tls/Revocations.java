@@ -20,25 +20,30 @@ public record Revocations(List<X509CRL> lists) {
     public static final Revocations NONE = new Revocations(List.of());
 
     /**
-     * Reads the lists of a file.
+     * Reads the lists of a file, also those that have expired.
      *
      * @param authorities the CA certificates that may have signed them
-     * @throws TlsException if the file cannot be read, or if a list has expired or has no trusted signature
+     * @throws TlsException if the file cannot be read, or if a list has no trusted signature
      */
     public static Revocations read(Path file, List<X509Certificate> authorities) throws TlsException {
         List<X509CRL> lists = Pem.revocationLists(file);
         for (X509CRL list : lists) {
-            String name = "the revocation list of " + list.getIssuerX500Principal() + " in " + file;
             if (!isSignedByAny(list, authorities)) {
-                throw new TlsException(name + " is not signed by a trusted CA: add the certificate of its issuer to"
-                        + " the CA file, or remove the list");
-            }
-            Optional<Instant> expiry = expiryBefore(list, Instant.now());
-            if (expiry.isPresent()) {
-                throw new TlsException(name + " expired on " + expiry.get() + ": get a current one from the CA");
+                throw new TlsException(name(list, file) + " is not signed by a trusted CA: add the certificate of its"
+                        + " issuer to the CA file, or remove the list");
             }
         }
         return new Revocations(lists);
+    }
+
+    /** Returns the message for a list of this file that has expired; empty if it has not. */
+    public static Optional<String> expired(X509CRL list, Path file, Instant now) {
+        return expiryBefore(list, now)
+                .map(expiry -> name(list, file) + " expired on " + expiry + ": get a current one from the CA");
+    }
+
+    private static String name(X509CRL list, Path file) {
+        return "the revocation list of " + list.getIssuerX500Principal() + " in " + file;
     }
 
     /** Whether one of these CAs has issued the list. */
