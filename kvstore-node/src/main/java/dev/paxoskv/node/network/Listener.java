@@ -10,6 +10,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A socket on which a server listens.
@@ -40,14 +41,39 @@ public record Listener(String host, int port, Security security) {
         return port == UNIX;
     }
 
+    /**
+     * Returns the host to bind. Java reads {@code 0.0.0.0} as all interfaces of both address families, but rejects {@code [::]}
+     * if IPv6 is switched off.
+     */
+    public String bindHost() {
+        return !isUnix() && host.matches("\\[?0*:[0:]*]?") ? "0.0.0.0" : host;
+    }
+
     /** Resolves the host. */
     public SocketAddress address() {
-        return isUnix() ? Sockets.unixAddress(host) : new InetSocketAddress(host, port);
+        return isUnix() ? Sockets.unixAddress(host) : new InetSocketAddress(bindHost(), port);
     }
 
     /** Whether the two cannot be open at the same time, because they name one socket. */
     public boolean isSameSocket(Listener other) {
-        return port != 0 && port == other.port && host.equals(other.host);
+        return port != 0 && port == other.port && bindHost().equals(other.bindHost());
+    }
+
+    /** Returns why no port of the host can be opened; empty if the host is an address of this machine. */
+    public Optional<String> missingAddress() {
+        if (isUnix()) {
+            return Optional.empty();
+        }
+        InetSocketAddress anyPort = new InetSocketAddress(bindHost(), 0);
+        if (anyPort.isUnresolved()) {
+            return Optional.of("there is no such host");
+        }
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(anyPort);
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
     }
 
     /**

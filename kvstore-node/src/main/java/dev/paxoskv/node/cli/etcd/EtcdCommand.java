@@ -4,6 +4,7 @@ import dev.paxoskv.node.api.probes.EtcdProbe;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.node.NetworkWait;
 import dev.paxoskv.node.cli.node.NodeCommand;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
@@ -15,8 +16,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -83,8 +87,11 @@ public final class EtcdCommand implements Callable<Integer> {
 
     private int run(FlagValues flags, boolean onlyPrints) {
         SmallRyeConfig ordinary = NodeCommand.sources().build();
-        Map<String, String> settings = Translation.of(
-                flags, name -> ordinary.getOptionalValue(name, String.class), EtcdCommand::resolve, this::warn);
+        Function<String, Optional<String>> others = name -> ordinary.getOptionalValue(name, String.class);
+        if (!onlyPrints) {
+            awaitOwnHosts(flags, others, EtcdCommand::resolve, NetworkWait.ofProcess());
+        }
+        Map<String, String> settings = Translation.of(flags, others, EtcdCommand::resolve, this::warn);
         if (onlyPrints) {
             settings.forEach((name, value) -> console.out()
                     .println(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n")));
@@ -99,6 +106,30 @@ public final class EtcdCommand implements Callable<Integer> {
                     }
                 },
                 () -> printWarnings(Console.ofProcess()));
+    }
+
+    /**
+     * A new node resolves host names if {@code --initial-cluster} spells its peer address differently. A member does not wait for
+     * them, because its list may be outdated.
+     */
+    static void awaitOwnHosts(
+            FlagValues flags,
+            Function<String, Optional<String>> ordinary,
+            Function<String, List<InetAddress>> resolver,
+            NetworkWait network) {
+        List<String> hosts = new ArrayList<>();
+        Function<String, List<InetAddress>> recording = host -> {
+            hosts.add(host);
+            return resolver.apply(host);
+        };
+        String data = Translation.of(flags, ordinary, recording, _ -> {}).get("paxoskv.data");
+        if (!hosts.isEmpty() && !EtcdDirectory.hasOwnData(Path.of(Objects.requireNonNull(data)))) {
+            // if a name stays unknown, the node reports that the list lacks it
+            var _ = network.until(() -> hosts.stream()
+                    .filter(host -> resolver.apply(host).isEmpty())
+                    .findFirst()
+                    .map(host -> "cannot resolve " + host + ", the peer host of this node"));
+        }
     }
 
     private static List<InetAddress> resolve(String host) {

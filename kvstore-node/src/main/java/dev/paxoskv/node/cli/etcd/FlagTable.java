@@ -129,6 +129,12 @@ final class FlagTable {
                             + " peer-election-timeout=? retry-interval=? snapshot=? v=? vv=?",
                     "obsolete in etcd too"));
 
+    static final Row DISCOVERY_SECURITY = row(
+            MAPPED,
+            "discovery-cacert discovery-cert discovery-key discovery-user discovery-password"
+                    + " discovery-insecure-transport=true discovery-insecure-skip-tls-verify=false",
+            "has no effect: PaxosKV has no discovery");
+
     /** None of these is ignored if that would weaken a protection. */
     static final List<Row> SECURITY = List.of(
             row(COPIED, "cert-file", "tls.cert-file"),
@@ -161,21 +167,14 @@ final class FlagTable {
             row(COPIED, "paxoskv-root-password-file", "login.root-password-file"),
             row(MAPPED, "auth-token=simple", "`jwt` sets `login.*`, and needs `priv-key` or `pub-key`"),
             row(MAPPED, "auth-token-ttl=300", "sets `login.ttl` for `simple` tokens"),
-            row(
-                    MAPPED,
-                    "bcrypt-cost=10",
-                    "has no effect, and is rejected above 10: passwords are hashed with PBKDF2 at a fixed cost"),
+            row(MAPPED, "bcrypt-cost=10", "has no effect: passwords are hashed with PBKDF2 at a fixed cost"),
             row(MAPPED, "cors=*", "has no effect: a node accepts no requests from web pages of other origins"),
             row(MAPPED, "client-cert-file client-key-file", "has no effect: a node is never a client of its own ports"),
             row(
                     MAPPED,
                     "peer-client-cert-file peer-client-key-file",
                     "set `peer-tls.client-cert-file` and `peer-tls.client-key-file`"),
-            row(
-                    REJECTED,
-                    "discovery-cacert discovery-cert discovery-key discovery-user discovery-password"
-                            + " discovery-insecure-transport=true discovery-insecure-skip-tls-verify=false",
-                    "PaxosKV has no discovery"));
+            DISCOVERY_SECURITY);
 
     private static final Map<String, Flag> BY_NAME = Stream.concat(GENERAL.stream(), SECURITY.stream())
             .flatMap(row -> row.flags().stream())

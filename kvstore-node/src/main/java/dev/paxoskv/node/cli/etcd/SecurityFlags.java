@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 final class SecurityFlags {
     private static final int DAYS_PER_YEAR = 365;
     private static final int MOST_YEARS = 200;
-    private static final int USUAL_BCRYPT_COST = 10;
     private static final Map<String, String> OF_JWT = Map.of(
             "pub-key", "login.public-key-file",
             "priv-key", "login.private-key-file",
@@ -35,11 +34,9 @@ final class SecurityFlags {
 
     /** Without these flags, a node admits nobody whom etcd would refuse. */
     private static void needless(FlagValues flags, Consumer<String> warnings) {
-        if (flags.number("bcrypt-cost") > USUAL_BCRYPT_COST) {
-            throw new ConfigException(
-                    "--bcrypt-cost above 10 is not supported: PBKDF2 hashes passwords at a fixed cost");
-        }
-        Stream.of("bcrypt-cost", "cors", "client-cert-file", "client-key-file")
+        Stream.concat(
+                        Stream.of("bcrypt-cost", "cors", "client-cert-file", "client-key-file"),
+                        FlagTable.DISCOVERY_SECURITY.flags().stream().map(Flag::name))
                 .filter(name -> flags.isActive(name)
                         || (name.equals("cors") && flags.given(name).isPresent()))
                 .forEach(name -> warnings.accept(
@@ -128,10 +125,13 @@ final class SecurityFlags {
         for (String option : words.subList(1, words.size())) {
             String[] parts = option.split("=", 2);
             String setting = OF_JWT.get(parts[0]);
-            if (setting == null || parts.length < 2 || parts[1].isEmpty()) {
+            if (parts.length < 2 || parts[1].isEmpty()) {
                 throw invalidToken(flags);
+            } else if (setting == null) {
+                warnings.accept("the unknown option " + parts[0] + " of --auth-token is ignored");
+            } else {
+                settings.set(setting, parts[1]);
             }
-            settings.set(setting, parts[1]);
         }
     }
 

@@ -237,7 +237,7 @@ public final class NodeCommand implements Callable<Integer> {
         EpollLibrary.load(config.dataDirectory());
         // in development mode the servers keep their ports across reloads, and Quarkus owns the terminal
         if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
-            PortCheck.check(config);
+            new PortCheck(NetworkWait.ofProcess()).check(config.binds());
             StandardStreams.install();
         }
         beforeStart.run();
@@ -331,7 +331,7 @@ public final class NodeCommand implements Callable<Integer> {
         Optional<Listener> http = config.binds().http();
         System.setProperty(LocalPort.PROPERTY, Boolean.toString(http.isEmpty()));
         Logger.getLogger("io.quarkus").setFilter(message -> correctHttpPort(message, http));
-        System.setProperty("quarkus.http.host", http.map(Listener::host).orElse("127.0.0.1"));
+        System.setProperty("quarkus.http.host", http.map(Listener::bindHost).orElse("127.0.0.1"));
         System.setProperty(
                 "quarkus.http.port",
                 Integer.toString(config.topology().self().http().port()));

@@ -3,9 +3,9 @@ package dev.paxoskv.node.cli.node;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.config.Binds;
-import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.network.Listener;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Checks the ports of a node before it starts. Without this check, a port that is in use would be found late. The peer
@@ -14,11 +14,14 @@ import java.io.IOException;
 final class PortCheck {
     private static final String OR_ALL = ", --listen or the cluster file";
 
-    private PortCheck() {}
+    private final NetworkWait network;
+
+    PortCheck(NetworkWait network) {
+        this.network = network;
+    }
 
     /** Fails if the node cannot listen on one of its ports. */
-    static void check(NodeConfig config) {
-        Binds binds = config.binds();
+    void check(Binds binds) {
         binds.peers().forEach(each -> check("peers", each, "listen-peer-urls, --peer-addr" + OR_ALL));
         binds.http().ifPresent(each -> check("HTTP", each, "--http-addr" + OR_ALL));
         binds.clients().forEach(each -> check("gRPC clients", each, "listen-client-urls, --grpc-addr" + OR_ALL));
@@ -26,14 +29,21 @@ final class PortCheck {
         binds.metrics().forEach(each -> check("metrics", each, "listen-metrics-urls"));
     }
 
-    private static void check(String whom, Listener address, String option) {
+    private void check(String whom, Listener address, String option) {
+        String failure = "cannot listen for " + whom + " on " + address + ": ";
+        Optional<String> missing = network.until(() -> address.missingAddress().map(failure::concat));
+        if (missing.isPresent()) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    missing.get() + ". Choose an address of this machine, or 0.0.0.0 for all of them: " + option);
+        }
         try {
             address.requireFree();
         } catch (IOException taken) {
             throw new CommandFailure(
                     ExitCode.ERROR,
-                    "cannot listen for " + whom + " on " + address + ": " + taken.getMessage()
-                            + ". Stop the process that uses the port, or choose another address: " + option);
+                    failure + taken.getMessage() + ". Stop the process that uses the port, or choose another address: "
+                            + option);
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.cli.node.NetworkWait;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.network.Listener;
@@ -11,12 +12,14 @@ import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TlsOptions;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,7 +102,8 @@ class TranslationTest {
         --tls-min-version=TLS1.1                       | TLS1.2 or TLS1.3
         --auth-token=jwt,priv-key=k,sign-method=HS256  | for key pairs
         --auth-token=jwt,sign-method=RS256             | with a key
-        --bcrypt-cost=14                               | not supported
+        --auth-token=jwt,priv-key=k,ttl                | invalid --auth-token
+        --discovery-endpoints=a:1 --discovery-user=a   | --initial-cluster
         """)
     void rejects(String line, String message) {
         assertThatExceptionOfType(ConfigException.class)
@@ -189,12 +193,45 @@ class TranslationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cors,*", "cors,https://a", "bcrypt-cost,4", "client-cert-file,c"})
+    @CsvSource({"cors,*", "cors,https://a", "bcrypt-cost,4", "bcrypt-cost,14", "client-cert-file,c", "discovery-user,a"
+    })
     void warnsOfASecurityFlagThatNeedsNoRefusal(String flag, String value) {
         assertThat(Translated.of("--" + flag + "=" + value).warnings())
                 .singleElement()
                 .asString()
                 .startsWith("--" + flag + " has no effect");
+    }
+
+    @Test
+    void warnsOfAnUnknownOptionOfTokens() {
+        Translated result = Translated.of("--auth-token=jwt,color=red,priv-key=k");
+        assertThat(result.settings()).containsEntry("paxoskv.login.private-key-file", "k");
+        assertThat(result.warnings()).containsExactly("the unknown option color of --auth-token is ignored");
+    }
+
+    @Test
+    void onlyANewNodeWaitsForTheNameUnderWhichItIsListed(@TempDir Path data) throws IOException {
+        assertThat(waitsFor("late", data)).singleElement().asString().startsWith("cannot resolve late");
+        assertThat(waitsFor("127.0.0.1", data)).isEmpty();
+        Files.createFile(data.resolve("paxoskv.mv"));
+        assertThat(waitsFor("late", data)).isEmpty();
+    }
+
+    /** Returns the warnings. The name {@code late} is known from the first warning on. */
+    private static List<String> waitsFor(String listed, Path data) {
+        List<String> warnings = new ArrayList<>();
+        Invocation invocation = new Invocation(List.of(
+                "--data-dir=" + data,
+                "--initial-cluster=default=http://" + listed + ":1",
+                "--initial-advertise-peer-urls=http://127.0.0.1:1"));
+        EtcdCommand.awaitOwnHosts(
+                invocation.values(Map.of(), warnings::add),
+                _ -> Optional.empty(),
+                host -> host.equals("late") && warnings.isEmpty()
+                        ? List.of()
+                        : List.of(InetAddress.getLoopbackAddress()),
+                new NetworkWait(Duration.ofMinutes(1), warnings::add));
+        return warnings;
     }
 
     @Test
