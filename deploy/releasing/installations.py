@@ -121,7 +121,7 @@ class Installation(abc.ABC):
     def stop(self, index: int) -> None:
         self.processes[index].terminate()
         status = self.processes[index].wait(PATIENCE)
-        require(status in (0, 143), f"member {index} exited with {status} after SIGTERM")
+        require(status == 0, f"member {index} exited with {status} after SIGTERM")
 
     def await_ready(self) -> None:
         deadline = time.monotonic() + PATIENCE

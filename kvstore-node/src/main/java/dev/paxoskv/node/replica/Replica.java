@@ -331,8 +331,10 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
      * Stops the replica. Transfers the leadership if this node has it, rejects new requests, and waits up to the given time
      * for open ones. Makes a last checkpoint, so that the next start has nothing to replay. Requests that are still open end
      * with an unknown outcome. Blocks until all threads have ended.
+     *
+     * @return false if a thread hangs, or the last checkpoint has failed
      */
-    public void stop(Duration patience) {
+    public boolean stop(Duration patience) {
         transferLeadership(patience);
         if (phase.enter(State.STOPPING, "the node is stopping")) {
             await(
@@ -340,7 +342,7 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
                     patience,
                     "some requests were still open when the node stopped; their outcome is unknown");
         }
-        threads.stop();
+        return threads.stop();
     }
 
     /**

@@ -292,8 +292,8 @@ final class ReplicaThreads {
         return snapshots;
     }
 
-    /** Ends all threads and makes a last checkpoint, so that the next start has nothing to replay. Blocks. */
-    void stop() {
+    /** Ends all threads and makes a last checkpoint, so that the next start has nothing to replay. Blocks; false if it fails. */
+    boolean stop() {
         snapshots.close();
         fetcher.stop();
         storage.space().stopWaiting(); // a full volume must not delay the end
@@ -307,11 +307,10 @@ final class ReplicaThreads {
         ended &= failed.get() || disk.awaitBarrier(END_LIMIT);
         ended &= end(pagesWorker);
         ended &= end(diskWorker);
-        if (ended && !failed.get()) {
-            checkpointAtEnd();
-        } else if (!ended) {
+        if (!ended) {
             LOG.warn("a thread of the node did not end in time; the next start replays the journal");
         }
+        return ended && (failed.get() || checkpointAtEnd());
     }
 
     private static boolean end(Worker worker) {
@@ -319,11 +318,13 @@ final class ReplicaThreads {
         return worker.join(END_LIMIT);
     }
 
-    private void checkpointAtEnd() {
+    private boolean checkpointAtEnd() {
         try {
             applier.checkpointAtEnd().join();
+            return true;
         } catch (RuntimeException failure) {
             LOG.error("no checkpoint during the shutdown: the next start replays the journal", failure);
+            return false;
         }
     }
 

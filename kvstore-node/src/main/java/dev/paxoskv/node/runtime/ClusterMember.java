@@ -404,8 +404,12 @@ final class ClusterMember implements RenewalBackup {
         }
     }
 
-    /** Stops everything in an order that loses no data: first the clients' requests, then the protocol, then the disk. */
-    synchronized void stop(Duration patience) {
+    /**
+     * Stops everything in an order that loses no data: first the clients' requests, then the protocol, then the disk.
+     *
+     * @return false if a thread of the replica hangs, or its last checkpoint has failed
+     */
+    synchronized boolean stop(Duration patience) {
         stopped = true;
         if (formation != null) {
             formation.stop();
@@ -426,9 +430,7 @@ final class ClusterMember implements RenewalBackup {
         if (scrubber != null) {
             scrubber.close();
         }
-        if (replica != null) {
-            replica.stop(patience);
-        }
+        boolean isClean = replica == null || replica.stop(patience);
         if (transport != null) {
             transport.stop(Duration.ofMillis(500));
         }
@@ -438,5 +440,6 @@ final class ClusterMember implements RenewalBackup {
         if (storage != null) {
             storage.close();
         }
+        return isClean;
     }
 }

@@ -24,6 +24,9 @@ public final class QuarkusHost extends Application {
     /** The maximum time that HTTP waits for the node's first election. */
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
+    /** Quarkus forgets a request to exit that comes before this is set. */
+    private static volatile boolean acceptsExit;
+
     private final Server node;
     private final Runnable onReady;
 
@@ -53,6 +56,22 @@ public final class QuarkusHost extends Application {
         ApplicationLifecycleManager.run(new QuarkusHost(node, onReady, generated()), null, onEnd);
     }
 
+    /**
+     * Ends the process with the code 0, unless the node or its stop fails. A node that is still opening its data ends at once,
+     * which loses nothing.
+     */
+    public static void stopProcess() {
+        if (acceptsExit) {
+            Quarkus.asyncExit();
+        } else {
+            System.exit(0);
+        }
+    }
+
+    private static void acceptExit() {
+        acceptsExit = true;
+    }
+
     private static Class<? extends Application> generated() {
         try {
             return Class.forName(APP_CLASS_NAME, false, Thread.currentThread().getContextClassLoader())
@@ -73,6 +92,7 @@ public final class QuarkusHost extends Application {
 
     @Override
     protected void doStart(String[] args) {
+        acceptExit();
         try {
             FirstElection.await(node.service()::status, ELECTION);
             Application created = create();
@@ -97,13 +117,26 @@ public final class QuarkusHost extends Application {
             Arc.container().select(HttpDrain.class).get().drain(DRAIN);
         } catch (RuntimeException failure) {
             LOG.error("some clients were disconnected before they received their responses", failure);
+            Quarkus.asyncExit(1);
         } finally {
-            node.stop();
+            stopNode();
             Application running = quarkus;
             if (running != null) {
                 running.stop();
             }
             StandardStreams.drain(); // after a signal, its own hook has run before these last lines
+        }
+    }
+
+    /** Quarkus reads the exit code after the stop, so it can still be set. */
+    private void stopNode() {
+        try {
+            if (!node.stop()) {
+                Quarkus.asyncExit(1);
+            }
+        } catch (RuntimeException failure) {
+            LOG.error("the node did not stop cleanly; the next start replays the journal", failure);
+            Quarkus.asyncExit(1);
         }
     }
 

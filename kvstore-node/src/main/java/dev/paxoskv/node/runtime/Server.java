@@ -336,8 +336,8 @@ public final class Server {
         watches.close();
     }
 
-    /** Stops everything. Requests that are in progress get a few seconds. */
-    void stop() {
+    /** Stops everything. Requests that are in progress get a few seconds. Returns false if the stop has failed. */
+    boolean stop() {
         current = null;
         consequences.close();
         gc.close();
@@ -350,10 +350,11 @@ public final class Server {
         leases.close();
         tokenUses.close();
         authenticator.close();
-        node.stop(PATIENCE);
+        boolean isClean = node.stop(PATIENCE);
         peers.stop(PATIENCE);
         channels.close();
         tls.close();
         audit.close();
+        return isClean;
     }
 }

@@ -41,7 +41,7 @@ class AotCacheIT {
             });
             assertThat(http.nextToken()).isEqualTo(new Answer.Done<>(2L));
             node.terminate();
-            assertThat(node.awaitEnd(TestCluster.PATIENCE)).isEqualTo(143);
+            assertThat(node.awaitEnd(TestCluster.PATIENCE)).isZero();
         }
     }
 

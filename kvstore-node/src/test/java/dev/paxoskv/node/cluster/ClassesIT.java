@@ -28,7 +28,7 @@ class ClassesIT {
             Member other = cluster.member((leader + 2) % 3);
             run(other, "class set batch --prefix jobs/ --max-bytes-per-second 1");
             limited.process().terminate();
-            assertThat(limited.process().awaitEnd(TestCluster.PATIENCE)).isIn(0, 143);
+            assertThat(limited.process().awaitEnd(TestCluster.PATIENCE)).isZero();
             limited.process().start();
             cluster.awaitReady(limited);
             assertThat(run(limited, "class list")).contains("batch");

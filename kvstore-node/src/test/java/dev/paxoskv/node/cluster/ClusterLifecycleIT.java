@@ -48,8 +48,7 @@ class ClusterLifecycleIT {
 
         cluster.members().forEach(member -> member.process().terminate());
         for (Member member : cluster.members()) {
-            // 128 + SIGTERM, the exit code of a JVM after a signal, or 0
-            assertThat(member.process().awaitEnd(TestCluster.PATIENCE)).isIn(0, 143);
+            assertThat(member.process().awaitEnd(TestCluster.PATIENCE)).isZero();
             String output = member.process().output();
             assertThat(output.indexOf("client gRPC on"))
                     .as("the node starts before HTTP")

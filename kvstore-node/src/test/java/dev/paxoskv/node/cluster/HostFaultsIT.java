@@ -63,7 +63,7 @@ class HostFaultsIT {
             assertThat(http.text("/livez")).contains("ok\n");
             assertRescueNeedsAnAdministratorAndTheOption();
             node.terminate();
-            assertThat(node.awaitEnd(TestCluster.PATIENCE)).isIn(0, 143);
+            assertThat(node.awaitEnd(TestCluster.PATIENCE)).isZero();
         }
     }
 

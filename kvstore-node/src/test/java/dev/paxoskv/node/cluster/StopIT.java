@@ -75,7 +75,7 @@ class StopIT {
             for (Future<?> end : ends) {
                 end.get(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
             }
-            assertThat(node.process().awaitEnd(TestCluster.PATIENCE)).isIn(0, 143);
+            assertThat(node.process().awaitEnd(TestCluster.PATIENCE)).isZero();
         }
         assertThat(node.process().output()).doesNotContain("still open when the node stopped");
         assertThat(node.process().output().lines())

@@ -156,7 +156,7 @@ class UpgradeIT {
 
     private static void assertRejectsData(Path previous, Member upgraded) {
         upgraded.process().terminate();
-        assertThat(upgraded.process().awaitEnd(TestCluster.PATIENCE)).isIn(0, 143);
+        assertThat(upgraded.process().awaitEnd(TestCluster.PATIENCE)).isZero();
         upgraded.process().launchedBy(previous).start();
         assertThat(upgraded.process().awaitEnd(TestCluster.PATIENCE)).isEqualTo(1);
         assertThat(upgraded.process().output()).contains("has format");
@@ -181,7 +181,7 @@ class UpgradeIT {
 
     private static void upgrade(TestCluster cluster, Member member) {
         member.process().terminate();
-        assertThat(member.process().awaitEnd(TestCluster.PATIENCE)).isIn(0, 143);
+        assertThat(member.process().awaitEnd(TestCluster.PATIENCE)).isIn(0, 143); // 143 up to 0.4.0
         member.process().launchedBy(PackagedProgram.LAUNCHER).start();
         cluster.awaitReady(member);
     }

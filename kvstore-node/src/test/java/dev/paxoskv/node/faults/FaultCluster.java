@@ -104,7 +104,7 @@ final class FaultCluster implements AutoCloseable {
         if (mixed && index % 2 == 1) {
             process.with(NativeExecutable.VARIABLE, "");
         }
-        if (index == 1 && !OLD.isEmpty()) {
+        if (runsOldBuild(index)) {
             process.with(NativeExecutable.VARIABLE, "").launchedBy(Path.of(OLD));
         }
         process.start();
@@ -270,5 +270,10 @@ final class FaultCluster implements AutoCloseable {
         started.clear();
         disks.values().forEach(NodeDisk::close);
         disks.clear();
+    }
+
+    /** Whether this member runs the build of the property {@code faults.old}. */
+    static boolean runsOldBuild(int index) {
+        return index == 1 && !OLD.isEmpty();
     }
 }

@@ -12,6 +12,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Locations;
+import dev.paxoskv.node.cli.common.StopRequest;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.ConfigException;
@@ -104,7 +105,9 @@ final class ArchiveRunCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.USAGE, "--sync-interval must be from 1s to 30s");
         }
         Optional<Address> address = metricsAddress();
-        try (ArchiveStore store = Objects.requireNonNull(location, "picocli sets it")
+        // an archiver can end at any moment, because the next one continues after the last complete file
+        try (StopRequest _ = StopRequest.handle(() -> System.exit(ExitCode.OK));
+                ArchiveStore store = Objects.requireNonNull(location, "picocli sets it")
                         .openToWrite(encryption.keysToWrite(console));
                 RestSource source = new RestSource(endpoints, System::nanoTime);
                 ArchiverTasks tasks = new ArchiverTasks(console.err())) {

@@ -20,7 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code paxoskv follow run}: copies etcd until the cluster is live. */
+/**
+ * {@code paxoskv follow run}: copies etcd until the cluster is live. A signal is no success, because a Job of Kubernetes would
+ * then count the copy as complete, and start no other follower.
+ */
 @Command(
         name = "run",
         description =

@@ -248,14 +248,22 @@ final class LocalCluster {
         }
     }
 
-    /** Waits until all nodes have ended, and reports each end. */
-    int awaitEnd(List<LocalNode> nodes, Console console) {
+    /**
+     * Waits until all nodes have ended, and reports each end. Stops them on request.
+     *
+     * @return success only if each node has stopped cleanly after that request
+     */
+    int awaitEnd(List<LocalNode> nodes, CompletableFuture<Void> stopRequest, Console console) {
         List<CompletableFuture<?>> ends = new ArrayList<>();
         for (LocalNode node : nodes) {
             ends.add(node.handle().onExit().thenAccept(_ -> console.err().println(node.end() + "; see " + node.log())));
         }
-        CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new)).join();
-        return ExitCode.ERROR;
+        CompletableFuture<Void> allEnded = CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new));
+        CompletableFuture.anyOf(allEnded, stopRequest).join();
+        stopWith(nodes);
+        stopStarted(nodes); // in case the file that lists the processes was deleted
+        allEnded.join();
+        return stopRequest.isDone() && nodes.stream().allMatch(LocalNode::hasSucceeded) ? ExitCode.OK : ExitCode.ERROR;
     }
 
     private static void stopStarted(List<LocalNode> nodes) {

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cli.node;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.StopRequest;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.Flaws;
 import dev.paxoskv.node.config.Variables;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -84,9 +86,12 @@ public final class LocalCommand implements Callable<Integer> {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> cluster.stopWith(all)));
         }
         cluster.awaitReady(all, tls);
-        console.out().println(new LocalHints(all, tls).text(directory, detach));
-        console.out().flush();
-        return detach ? ExitCode.OK : cluster.awaitEnd(all, console);
+        CompletableFuture<Void> stopRequest = new CompletableFuture<>();
+        try (StopRequest _ = StopRequest.handle(() -> stopRequest.complete(null))) {
+            console.out().println(new LocalHints(all, tls).text(directory, detach));
+            console.out().flush();
+            return detach ? ExitCode.OK : cluster.awaitEnd(all, stopRequest, console);
+        }
     }
 
     private static void rejectDataOfEtcd(Path directory) {

@@ -36,6 +36,11 @@ record LocalNode(int index, ProcessHandle handle, @Nullable Process child, Path 
                         : " ended with exit code " + child.onExit().join().exitValue());
     }
 
+    /** Waits for the end of the process, and returns whether its exit code is known to be 0. */
+    boolean hasSucceeded() {
+        return child != null && child.onExit().join().exitValue() == 0;
+    }
+
     String name() {
         return "n" + (index + 1);
     }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.node;
 
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.StopRequest;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.config.SettingFiles;
@@ -237,6 +238,7 @@ public final class NodeCommand implements Callable<Integer> {
         EpollLibrary.load(config.dataDirectory());
         // in development mode the servers keep their ports across reloads, and Quarkus owns the terminal
         if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
+            var _ = StopRequest.handle(QuarkusHost::stopProcess); // until the process ends
             new PortCheck(NetworkWait.ofProcess()).check(config.binds());
             StandardStreams.install();
         }

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cluster.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The nodes are processes that only sleep. */
 class LocalClusterTest {
@@ -51,6 +57,22 @@ class LocalClusterTest {
         assertThat(processes(cluster.start(3, null))).isEqualTo(processes(second));
         assertThat(cluster.stop()).isEqualTo(3);
         assertThat(second).noneMatch(node -> node.handle().isAlive());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aRequestedStopSucceedsOnlyIfThatOfTheNodesDoes(int exitCode) throws IOException {
+        Files.writeString(
+                directory.resolve("launcher"),
+                "#!/bin/sh\ntrap 'exit " + exitCode + "' TERM\necho ready\nwhile sleep 0.1; do :; done\n");
+        List<LocalNode> nodes = cluster.start(1, null);
+        Await.until(
+                "the trap is set",
+                Duration.ofMinutes(1),
+                () -> nodes.getFirst().log().toFile().length() > 0);
+
+        assertThat(cluster.awaitEnd(nodes, CompletableFuture.completedFuture(null), Console.ofProcess()))
+                .isEqualTo(exitCode);
     }
 
     /** The system keeps a killed process until its parent has noticed, and Java counts it as alive. */

@@ -1,0 +1,38 @@
+package dev.paxoskv.node.cli.common;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jline.utils.Signals;
+
+/**
+ * Makes SIGTERM and SIGINT the normal end of a service, until this is closed. By default, Java exits with 128 plus the number
+ * of the signal, which supervisors take for a failure. That default is right for a command whose success means that its work is
+ * complete.
+ *
+ * <p>A shutdown hook cannot change the exit code without cutting the other hooks short. Java has no standard API for signals,
+ * so this uses that of JLine. If Java does not allow a handler, as with {@code -Xrs}, the signal keeps its effect.
+ */
+public final class StopRequest implements AutoCloseable {
+    private final List<Runnable> restorers;
+
+    private StopRequest(List<Runnable> restorers) {
+        this.restorers = restorers;
+    }
+
+    /** Runs the action on a new thread for each of these signals. It must cause the process to end. */
+    public static StopRequest handle(Runnable action) {
+        return new StopRequest(
+                Stream.of("TERM", "INT").map(signal -> replace(signal, action)).toList());
+    }
+
+    private static Runnable replace(String signal, Runnable action) {
+        Object previous = Signals.register(signal, action);
+        return () -> Signals.unregister(signal, previous);
+    }
+
+    /** Restores the previous handlers, for the commands that follow in a shell. */
+    @Override
+    public void close() {
+        restorers.forEach(Runnable::run);
+    }
+}
