@@ -36,7 +36,14 @@ public final class Maintenance {
     }
 
     /** A snapshot in the format of its file. The caller closes the bytes. */
-    public record Snapshot(ClusterId cluster, long revision, Parts<Rope> bytes) {}
+    public record Snapshot(ClusterId cluster, long revision, Parts<SnapshotPart> bytes) {}
+
+    /**
+     * A part of a snapshot.
+     *
+     * @param remainingBytes an estimate of the size of all later parts; 0 only in the last one
+     */
+    public record SnapshotPart(Rope bytes, long remainingBytes) {}
 
     /**
      * The hash of all keys at a revision.
@@ -110,6 +117,7 @@ public final class Maintenance {
     private CompletableFuture<Snapshot> capture(RequestContext request, SnapshotFormat newest) {
         return request.await(snapshots.snapshot(newest)).thenApply(handle -> {
             SnapshotStream stream = new SnapshotStream(handle);
+            long expectedBytes = usedBytes(access.node().status());
             return new Snapshot(
                     handle.header().genesis().cluster(),
                     handle.header().revision(),
@@ -117,9 +125,15 @@ public final class Maintenance {
                             access,
                             request.withoutClass(),
                             CallMemory.LARGEST_PART,
-                            () -> Optional.ofNullable(stream.next()),
+                            () -> Optional.ofNullable(stream.next())
+                                    .map(part -> new SnapshotPart(part, stream.remainingBytes(expectedBytes))),
                             handle::close));
         });
+    }
+
+    /** The size of a node's data, or of its directory until the data was measured. */
+    public static long usedBytes(NodeStatus status) {
+        return status.space().usedBytes() > 0 ? status.space().usedBytes() : status.storedBytes();
     }
 
     /**

@@ -60,6 +60,16 @@ public final class SnapshotStream {
         return bytes;
     }
 
+    /**
+     * Estimates the number of bytes that {@link #next} has yet to return. The result is 0 after the last part and never before
+     * it, because the checksum is still to come.
+     *
+     * @param expectedBytes a guess at the size of the whole file, which is known only at its end
+     */
+    public long remainingBytes(long expectedBytes) {
+        return ended ? 0 : Math.max(expectedBytes - bytes, Sha256.BYTES);
+    }
+
     /** Returns the number of zeros after frames of this total size. */
     static int padding(long frameBytes) {
         return (int) ((BLOCK_BYTES - frameBytes % BLOCK_BYTES) % BLOCK_BYTES);

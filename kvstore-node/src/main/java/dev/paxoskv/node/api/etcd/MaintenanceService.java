@@ -61,6 +61,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     /** Kubernetes kills the command of a probe after a second by default. */
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** What etcd reports as the compacted revision of a hash before the first compaction. */
+    private static final long NEVER_COMPACTED = -1;
+
     private final Maintenance maintenance;
     private final Members members;
     private final Fencing fencing;
@@ -233,13 +236,14 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 context -> maintenance.snapshot(context, SnapshotFormat.NEWEST).thenApply(this::messages));
     }
 
-    private StreamedAnswer.Source<Rope, SnapshotResponse> messages(Maintenance.Snapshot snapshot) {
+    private StreamedAnswer.Source<Maintenance.SnapshotPart, SnapshotResponse> messages(Maintenance.Snapshot snapshot) {
         ResponseHeader header = headers.at(snapshot.revision());
         return new StreamedAnswer.Source<>(
                 snapshot.bytes(),
                 part -> SnapshotResponse.newBuilder()
                         .setHeader(header)
-                        .setBlob(blob(part))
+                        .setRemainingBytes(part.remainingBytes())
+                        .setBlob(blob(part.bytes()))
                         .setVersion(EtcdProbe.API_VERSION)
                         .build());
     }
@@ -270,21 +274,24 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                         hash -> HashKVResponse.newBuilder()
                                 .setHeader(headers.at(hash.storeRevision()))
                                 .setHash(Long.hashCode(hash.value()))
-                                .setCompactRevision(hash.compactRevision())
+                                .setCompactRevision(
+                                        hash.compactRevision() > 0 ? hash.compactRevision() : NEVER_COMPACTED)
                                 .setHashRevision(hash.revision())
                                 .build());
     }
 
     private static StatusResponse response(NodeStatus status, List<MemberId> full) {
+        // It is both sizes: tools compare the first with the quota, and expect Defragment to free the difference.
+        long usedBytes = Maintenance.usedBytes(status);
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(Headers.of(status, status.revision()))
                 .setVersion(EtcdProbe.API_VERSION)
-                .setDbSize(usedBytes(status))
+                .setDbSize(usedBytes)
                 .setLeader(status.leader().member().value())
                 .setRaftIndex(status.commitIndex())
                 .setRaftTerm(status.promised().round())
                 .setRaftAppliedIndex(status.appliedIndex())
-                .setDbSizeInUse(usedBytes(status))
+                .setDbSizeInUse(usedBytes)
                 .setIsLearner(EtcdProbe.isLearner(status))
                 .setStorageVersion(EtcdProbe.API_VERSION)
                 .setDbSizeQuota(status.space().quotaBytes())
@@ -293,13 +300,5 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             response.addErrors(status.detail().isEmpty() ? "etcdserver: no leader" : status.detail());
         }
         return response.addAllErrors(Alarms.texts(status, full)).build();
-    }
-
-    /**
-     * The size of the data, or of the directory until the data was measured. It is both sizes of the status: tools compare
-     * the first with the quota, and expect {@code Defragment} to free the difference.
-     */
-    private static long usedBytes(NodeStatus status) {
-        return status.space().usedBytes() > 0 ? status.space().usedBytes() : status.storedBytes();
     }
 }

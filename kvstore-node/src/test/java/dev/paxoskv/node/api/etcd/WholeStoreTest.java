@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.cluster.Await;
@@ -27,6 +29,10 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -36,6 +42,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests snapshots and hashes over etcd's API. */
 @Tag("ci")
@@ -79,6 +87,54 @@ class WholeStoreTest {
                 SnapshotFile.read(new ByteArrayInputStream(file.toByteArray()), SnapshotSink.NONE);
         assertThat(verified.header().liveEntries()).isEqualTo(KEYS);
         etcd.store.lastSnapshotClosed().get(60, TimeUnit.SECONDS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void snapshotIsWholeWhenNoBytesRemain(boolean empty) throws IOException {
+        if (!empty) {
+            fill();
+        }
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        Iterator<SnapshotResponse> parts = maintenance.snapshot(SnapshotRequest.getDefaultInstance());
+        SnapshotResponse part;
+        do {
+            part = parts.next();
+            file.writeBytes(part.getBlob().toByteArray());
+        } while (part.getRemainingBytes() != 0);
+        assertThat(parts.hasNext()).isFalse();
+        assertThat(keysIn(file)).isEqualTo(empty ? 0 : KEYS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, LARGE_KEYS})
+    void snapshotOfTheGatewayIsWholeWhenNoBytesRemain(int keys) throws IOException, InterruptedException {
+        for (int i = 0; i < keys; i++) {
+            put("k" + i, "x".repeat(VALUE_BYTES));
+        }
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + etcd.port + "/v3/maintenance/snapshot"))
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            Iterator<String> lines =
+                    client.send(request, BodyHandlers.ofString()).body().lines().iterator();
+            JsonNode part;
+            do {
+                part = new ObjectMapper().readTree(lines.next()).path("result");
+                file.writeBytes(part.path("blob").binaryValue());
+            } while (part.path("remaining_bytes").asLong() != 0);
+            assertThat(lines.hasNext()).isFalse();
+        }
+        assertThat(keysIn(file)).isEqualTo(keys);
+    }
+
+    private static long keysIn(ByteArrayOutputStream snapshot) throws IOException {
+        return SnapshotFile.read(new ByteArrayInputStream(snapshot.toByteArray()), SnapshotSink.NONE)
+                .header()
+                .liveEntries();
     }
 
     @Test
@@ -176,6 +232,7 @@ class WholeStoreTest {
         put("a", "1");
         put("a", "2");
         int before = hashAt(3).getHash();
+        assertThat(hashAt(3).getCompactRevision()).isEqualTo(-1);
         etcd.store.write(new Compact(3)).join();
         assertThat(hashAt(3).getHash()).isEqualTo(before).isNotZero();
     }

@@ -3,8 +3,8 @@ package dev.paxoskv.node.api.rest.v1.admin;
 import dev.paxoskv.node.api.rest.request.ChunkedAnswer;
 import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.service.Maintenance;
+import dev.paxoskv.node.service.Maintenance.SnapshotPart;
 import dev.paxoskv.node.service.Services;
-import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -27,7 +27,7 @@ public record SnapshotRoute(Services services) {
     }
 
     /** A client that reads nothing for a minute is disconnected, because an open snapshot uses disk space. */
-    private static final class Download extends ChunkedAnswer<Rope> {
+    private static final class Download extends ChunkedAnswer<SnapshotPart> {
         private final HttpServerResponse response;
         private final Maintenance.Snapshot snapshot;
 
@@ -39,17 +39,17 @@ public record SnapshotRoute(Services services) {
 
         @Override
         @SuppressWarnings("deprecation") // Vert.x 4 has no other way to send bytes without a copy
-        protected Buffer encode(Rope part) {
+        protected Buffer encode(SnapshotPart part) {
             if (!response.headWritten()) { // not earlier: an error is no file
                 String name = "paxoskv-" + snapshot.cluster() + "-" + snapshot.revision() + ".snapshot";
                 response.putHeader(HttpHeaderNames.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
                         .putHeader("X-KV-Revision", Long.toString(snapshot.revision()));
             }
-            return Buffer.buffer(Unpooled.wrappedBuffer(part.slices().toArray(ByteBuffer[]::new)));
+            return Buffer.buffer(Unpooled.wrappedBuffer(part.bytes().slices().toArray(ByteBuffer[]::new)));
         }
 
         @Override
-        protected boolean isLast(Rope part) {
+        protected boolean isLast(SnapshotPart part) {
             return false;
         }
 
