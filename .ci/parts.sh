@@ -34,7 +34,7 @@ compare_behavior() {
 run_part() {
   local day=$(($(date +%s) / 86400))
   case $1 in
-    comparison) compare_behavior --seeds "${day}00-${day}99" ;;
+    comparison) install_package ip iproute2 && compare_behavior --seeds "${day}00-${day}99" firewall ;;
     client-libraries) install_node && kvstore-node/src/bench/client-libraries ;;
     etcd-suites) install_package ip iproute2 && kvstore-node/src/bench/etcd-suites --jobs 2 ;;
     *) run_test_classes "$1" ;;

@@ -27,7 +27,8 @@ import (
 type endpoint struct {
 	address string
 	tls     *tls.Config
-	user    string // is also the password
+	user    string     // is also the password
+	inside  *namespace // has the port
 }
 
 func (e endpoint) url() string {
@@ -39,6 +40,9 @@ func (e endpoint) url() string {
 
 // connect returns a client with the library's default settings, which is closed when the context ends.
 func (e endpoint) connect(ctx context.Context, options ...grpc.DialOption) (*etcd.Client, error) {
+	if e.inside != nil {
+		options = append([]grpc.DialOption{grpc.WithContextDialer(e.dialWithKeepalives)}, options...)
+	}
 	client, err := etcd.New(etcd.Config{
 		Context: ctx, Endpoints: []string{e.url()}, TLS: e.tls, Username: e.user, Password: e.user,
 		DialOptions: options, Logger: zap.NewNop(),
@@ -49,12 +53,20 @@ func (e endpoint) connect(ctx context.Context, options ...grpc.DialOption) (*etc
 	return client, err
 }
 
+// dialWithKeepalives is for the neighbor and the other healthy clients, which a firewall must never forget.
+func (e endpoint) dialWithKeepalives(ctx context.Context, address string) (net.Conn, error) {
+	return e.inside.dial(ctx, &net.Dialer{KeepAlive: firewallTimeout / 4}, address)
+}
+
 func (e endpoint) fetch(ctx context.Context, path string) ([]byte, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, e.url()+path, nil)
 	if err != nil {
 		return nil, err
 	}
-	response, err := (&http.Transport{TLSClientConfig: e.tls, DisableKeepAlives: true}).RoundTrip(request)
+	dial := func(ctx context.Context, _, address string) (net.Conn, error) {
+		return e.dialWithKeepalives(ctx, address)
+	}
+	response, err := (&http.Transport{DialContext: dial, TLSClientConfig: e.tls, DisableKeepAlives: true}).RoundTrip(request)
 	if err != nil {
 		return nil, err
 	}

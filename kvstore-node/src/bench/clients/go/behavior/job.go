@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"net"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -52,7 +53,10 @@ func (j *job) prepare() (err error) {
 }
 
 func (j *job) connect() (*etcd.Client, error) {
-	return j.trial.front.connect(j.ctx, grpc.WithContextDialer(j.network.dial))
+	front := j.trial.front
+	return front.connect(j.ctx, grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
+		return j.network.dial(ctx, front.inside, address)
+	}))
 }
 
 var errLockLost = fmt.Errorf("%w: a client has lost its lock", errLate)

@@ -50,8 +50,9 @@ func newNetwork(l load) *network {
 	return &network{load: l, busy: busy, setBusy: sync.OnceFunc(func() { close(busy) }), released: make(chan struct{})}
 }
 
-func (n *network) dial(ctx context.Context, address string) (net.Conn, error) {
-	socket, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+// dial turns off the TCP keepalives that Go sends by default. Most clients send none, and rely on those of the server.
+func (n *network) dial(ctx context.Context, inside *namespace, address string) (net.Conn, error) {
+	socket, err := inside.dial(ctx, &net.Dialer{KeepAlive: -1}, address)
 	if err != nil {
 		return nil, err
 	}

@@ -25,7 +25,8 @@ Exits with 1 if a control serves a scenario that the subject does not, or if the
 Exits with 2 if it cannot compare. A server is etcd, a release (%s), a built checkout or a native executable.
 
 A scenario is one argument with conditions and loads. --list prints examples.
-  conditions  memory=little tls=on port=http proxy=on neighbor=BYTES
+The argument "firewall" stands for the scenarios with a firewall that forgets idle connections, which no seed has.
+  conditions  memory=little tls=on port=http proxy=on firewall=on neighbor=BYTES
   a load      PROGRAM:clients=N,workers=N,keys=N,size=BYTES,link=LINK,mbit=N,rtt=MILLISECONDS,locked=on,hasty=on
   programs    %s
   links       near, slow (with mbit), distant (with rtt), suspended, vanished
@@ -109,8 +110,14 @@ func plan(seedList, memory string, scenarios []string) (entries []entry, err err
 	if !slices.Contains([]string{"default", "little", "any"}, memory) {
 		return nil, fmt.Errorf("invalid --memory %q: expected default, little or any", memory)
 	}
-	for i, text := range scenarios {
-		entries = append(entries, entry{scenario{text: text}, fmt.Sprint("scenario ", i+1)})
+	for _, argument := range scenarios {
+		texts := []string{argument}
+		if argument == "firewall" {
+			texts = firewallScenarios
+		}
+		for _, text := range texts {
+			entries = append(entries, entry{scenario{text: text}, fmt.Sprint("scenario ", len(entries)+1)})
+		}
 	}
 	if seedList != "" || len(scenarios) == 0 {
 		seeds, err := parseSeeds(cmp.Or(seedList, "1-100"))
@@ -139,6 +146,14 @@ func compare(ctx context.Context, entries []entry, contenders []*contender) erro
 	var found error
 	for _, e := range entries {
 		fmt.Printf("%s: %s\n", e.name, e.text)
+		if err := checkHost(e.settings); err != nil {
+			if os.Getenv("REQUIRE_TOOLS") != "" {
+				return err
+			}
+			fmt.Printf("  skipped: %v\n", err)
+			results[skipped] = append(results[skipped], e)
+			continue
+		}
 		var attempts []attempt
 		for _, c := range contenders {
 			attempts = append(attempts, func() (outcome, error) { return c.try(ctx, e.scenario) })
@@ -152,6 +167,16 @@ func compare(ctx context.Context, entries []entry, contenders []*contender) erro
 		}
 	}
 	return found
+}
+
+// checkHost fails if this machine cannot provide the settings.
+func checkHost(wanted settings) error {
+	if !wanted.firewall {
+		return nil
+	}
+	probe, err := newFirewall(firewallTimeout)
+	probe.close()
+	return err
 }
 
 func summarize(results map[verdict][]entry, began time.Time) {

@@ -17,7 +17,7 @@ type process struct {
 }
 
 // spawn passes on only the variables that find Java, because others could select another program or other settings.
-func spawn(ctx context.Context, directory, logFile string, variables []string, words ...string) (*process, error) {
+func (n *namespace) spawn(ctx context.Context, directory, logFile string, variables []string, words ...string) (*process, error) {
 	log, err := os.OpenFile(logFile, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 	if err != nil {
 		return nil, err
@@ -29,7 +29,7 @@ func spawn(ctx context.Context, directory, logFile string, variables []string, w
 	command := exec.Command(words[0], words[1:]...)
 	command.Dir, command.Env, command.Stdout, command.Stderr = directory, variables, log, log
 	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	if err := command.Start(); err != nil {
+	if err := n.do(command.Start); err != nil {
 		return nil, err
 	}
 	alive, end := context.WithCancelCause(ctx)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,8 @@ import (
 
 	etcd "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
+	"google.golang.org/protobuf/encoding/protowire"
+	"google.golang.org/protobuf/types/known/emptypb"
 )
 
 // A program prepares a job, and returns the work that runs under the conditions of the scenario. Programs are finite,
@@ -17,7 +20,7 @@ type program func(ctx context.Context, j *job) (work func() error, err error)
 
 var programs = map[string]program{
 	"import": importKeys, "take": take, "update": update, "get": get, "list": list, "stream": stream,
-	"watch": watch, "replay": replay, "lock": lock, "login": login,
+	"watch": watch, "replay": replay, "lock": lock, "queue": queue, "login": login,
 }
 
 // importKeys lets the workers of each client put that client's keys.
@@ -181,6 +184,53 @@ func lock(ctx context.Context, j *job) (func() error, error) {
 			return mutex.Unlock(ctx)
 		})
 	}), nil
+}
+
+// queue lets each worker wait in a call of the service Lock, until a healthy client gives up that worker's lock. No client
+// renews the leases, so the connection of a client is silent while it waits.
+func queue(ctx context.Context, j *job) (func() error, error) {
+	healthy := j.trial.healthy
+	owners, results := make([]etcd.LeaseID, j.clients*j.workers), make([]chan error, j.clients*j.workers)
+	enqueue := j.eachWorker(func(client *etcd.Client, worker int) error {
+		var leases [2]etcd.LeaseID
+		for i := range leases {
+			granted, err := healthy.Grant(ctx, 2*int64(j.trial.timeLimit()/time.Second))
+			if err != nil {
+				return err
+			}
+			leases[i] = granted.ID
+		}
+		if err := callLock(ctx, healthy, j.key(worker), leases[0]); err != nil {
+			return err
+		}
+		owners[worker], results[worker] = leases[0], make(chan error, 1)
+		go func() { results[worker] <- callLock(ctx, client, j.key(worker), leases[1]) }()
+		return eventually(ctx, func() error {
+			claims, err := healthy.Get(ctx, j.key(worker), etcd.WithPrefix(), etcd.WithCountOnly())
+			if err == nil && claims.Count < 2 && len(results[worker]) == 0 {
+				return errors.New("a client does not wait for its lock")
+			}
+			return err
+		})
+	})
+	return j.eachWorker(func(_ *etcd.Client, worker int) error {
+		if len(results[worker]) > 0 {
+			return cmp.Or(<-results[worker], fmt.Errorf("%w: a lock has two owners", errWrong))
+		}
+		if _, err := healthy.Revoke(ctx, owners[worker]); err != nil {
+			return err
+		}
+		return <-results[worker]
+	}), enqueue()
+}
+
+// callLock encodes its request itself, because the messages of this service are in the module of etcd's server.
+func callLock(ctx context.Context, client *etcd.Client, name string, lease etcd.LeaseID) error {
+	fields := protowire.AppendString(protowire.AppendTag(nil, 1, protowire.BytesType), name)
+	fields = protowire.AppendVarint(protowire.AppendTag(fields, 2, protowire.VarintType), uint64(lease))
+	request := new(emptypb.Empty)
+	request.ProtoReflect().SetUnknown(fields)
+	return client.ActiveConnection().Invoke(ctx, "/v3lockpb.Lock/Lock", request, new(emptypb.Empty))
 }
 
 // login starts all clients at once, with the same user. Each reads a key.

@@ -61,7 +61,7 @@ func (s *server) reset(after scenario) error {
 func (s *server) administer(user string, task func(context.Context, *etcd.Client) error) error {
 	ctx, cancel := context.WithTimeout(s.process.alive, recoveryLimit)
 	defer cancel()
-	client, err := endpoint{s.grpc.address, s.grpc.tls, user}.connect(ctx)
+	client, err := endpoint{s.grpc.address, s.grpc.tls, user, s.inside}.connect(ctx)
 	if err != nil {
 		return err
 	}

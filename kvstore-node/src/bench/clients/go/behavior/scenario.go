@@ -24,6 +24,7 @@ type scenario struct {
 // settings are the conditions that a running server cannot change.
 type settings struct {
 	littleMemory, tls bool
+	firewall          bool // forgets idle connections, and the loads are silent for longer than that before they work
 }
 
 // A load is one program on several clients, each with its own connection and link.
@@ -48,6 +49,7 @@ func parseScenario(text string) (scenario, error) {
 		"tls":      either(&s.tls, "off", "on"),
 		"port":     either(&s.httpPort, "grpc", "http"),
 		"proxy":    either(&s.proxy, "off", "on"),
+		"firewall": either(&s.firewall, "off", "on"),
 		"neighbor": number(&s.neighborSize),
 	}
 	for word := range strings.FieldsSeq(text) {

@@ -50,6 +50,17 @@ var companions = []shape{
 // quickSeeds run before each merge. They share one server.
 const quickSeeds = "2,4,172,175,247,426,428,431,612"
 
+// quietLoads wait for an event, wait for a lock, and make a call on an idle connection.
+const quietLoads = "watch:clients=2,keys=3 queue:clients=2 get:clients=2"
+
+// firewallScenarios have no seeds, because each takes most of a minute.
+var firewallScenarios = []string{
+	"firewall=on " + quietLoads,
+	"firewall=on port=http " + quietLoads,
+	"firewall=on tls=on " + quietLoads,
+	"firewall=on tls=on port=http " + quietLoads,
+}
+
 var alternatives = regexp.MustCompile(`\w+(\|\w+)+`)
 
 // generate returns the text of a seed's scenario. Shapes, links, ports and the proxy take turns. Their periods have no

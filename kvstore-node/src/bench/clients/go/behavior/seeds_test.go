@@ -3,6 +3,7 @@ package main
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -51,6 +52,9 @@ func TestAHundredSeedsTryEachProgramOnEachLink(t *testing.T) {
 	for _, seeds := range []string{"1-100", "2082001-2082100"} {
 		entries := planned(t, seeds, "any")
 		for program := range programs {
+			if program == "queue" { // it runs behind the firewall
+				continue
+			}
 			for _, link := range linkKinds {
 				if !slices.ContainsFunc(entries, func(e entry) bool { return e.loads[0].program == program && e.loads[0].link == link }) {
 					t.Errorf("%s lack %s on a %s link", seeds, program, link)
@@ -66,6 +70,21 @@ func TestSeedsCombineAllConditions(t *testing.T) {
 		seen[[...]bool{e.littleMemory, e.tls, e.httpPort, e.proxy, len(e.loads) > 1}] = true
 	}
 	if len(seen) != 32 {
+		t.Errorf("only these combinations occur: %v", seen)
+	}
+}
+
+func TestTheFirewallIsTriedOnEachPortAndInNoSeed(t *testing.T) {
+	seen := map[[2]bool]bool{}
+	for _, e := range planned(t, "1-500", "any", "firewall") {
+		if e.firewall == strings.HasPrefix(e.name, "seed") {
+			t.Errorf("%s is %q", e.name, e.text)
+		}
+		if e.firewall {
+			seen[[...]bool{e.tls, e.httpPort}] = true
+		}
+	}
+	if len(seen) != 4 {
 		t.Errorf("only these combinations occur: %v", seen)
 	}
 }

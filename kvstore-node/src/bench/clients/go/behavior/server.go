@@ -24,6 +24,7 @@ type server struct {
 	settings
 	directory, log string
 	grpc, http     endpoint
+	inside         *namespace // only with a firewall
 	process        *process
 	group          controlGroup
 	memoryNote     string
@@ -51,7 +52,12 @@ func (s *server) start(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	s.grpc.address = addresses[0]
+	if s.firewall {
+		if s.inside, err = newFirewall(firewallTimeout); err != nil {
+			return err
+		}
+	}
+	s.grpc = endpoint{address: addresses[0], inside: s.inside}
 	if s.tls {
 		if s.grpc.tls, err = createCertificate(s.directory); err != nil {
 			return err
@@ -87,7 +93,7 @@ func (s *server) launchEtcd(ctx context.Context, peer string) (err error) {
 		words = append(words, "--cert-file", certificateFile, "--key-file", keyFile)
 	}
 	s.memoryNote = "no memory limit"
-	s.process, err = spawn(ctx, s.directory, s.log, nil, words...)
+	s.process, err = s.inside.spawn(ctx, s.directory, s.log, nil, words...)
 	return err
 }
 
@@ -111,7 +117,7 @@ func (s *server) launchNode(ctx context.Context, peer string) (err error) {
 	} else {
 		s.memoryNote = fmt.Sprintf("a heap of %d MiB and NO enforced limit (%v)", m.heap, err)
 	}
-	s.process, err = spawn(ctx, s.directory, s.log, variables, words...)
+	s.process, err = s.inside.spawn(ctx, s.directory, s.log, variables, words...)
 	return err
 }
 
@@ -148,13 +154,13 @@ func (s *server) startProxy(back endpoint) (front endpoint, proxy *process, err 
 	if err != nil {
 		return front, nil, err
 	}
-	front = endpoint{address: addresses[0], user: back.user}
+	front = endpoint{address: addresses[0], user: back.user, inside: s.inside}
 	words := []string{"etcd", "grpc-proxy", "start", "--endpoints", back.url(), "--listen-addr", front.address,
 		"--advertise-client-url", front.address}
 	if s.tls {
 		words = append(words, "--cacert", certificateFile, "--cert", certificateFile, "--key", keyFile)
 	}
-	if proxy, err = spawn(s.process.alive, s.directory, s.log+".proxy", nil, words...); err != nil {
+	if proxy, err = s.inside.spawn(s.process.alive, s.directory, s.log+".proxy", nil, words...); err != nil {
 		return front, nil, err
 	}
 	ctx, cancel := context.WithTimeout(proxy.alive, startLimit)
@@ -170,6 +176,7 @@ func (s *server) stop() {
 	if s.process != nil {
 		s.process.stop()
 	}
+	s.inside.close()
 	s.group.remove()
 	_ = os.RemoveAll(s.directory)
 }

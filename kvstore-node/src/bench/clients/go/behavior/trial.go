@@ -27,7 +27,15 @@ type trial struct {
 	jobs          []*job
 }
 
-func (t *trial) timeLimit() time.Duration { return time.Minute + 3*t.patience }
+func (t *trial) timeLimit() time.Duration { return t.silence() + time.Minute + 3*t.patience }
+
+// silence is the time between the preparation of the programs and their work.
+func (t *trial) silence() time.Duration {
+	if t.firewall {
+		return firewallTimeout + 5*time.Second
+	}
+	return 0
+}
 
 // run returns the first failure. Links stay slow or stopped until the neighbor has been served beside them, so a
 // server cannot pass by waiting for them. Afterwards, the programs must finish too.
@@ -40,6 +48,12 @@ func (t *trial) run(ctx context.Context) error {
 	if err := t.prepare(); err != nil {
 		t.end(fmt.Errorf("preparation: %w", err))
 		return context.Cause(t.ctx)
+	}
+
+	if t.firewall {
+		silent, cancel := context.WithTimeout(t.ctx, t.silence())
+		defer cancel()
+		t.serveNeighborDuring(silent)
 	}
 
 	working, finished := context.WithCancel(t.ctx)

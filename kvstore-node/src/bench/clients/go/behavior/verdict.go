@@ -45,11 +45,12 @@ const (
 	served   verdict = "served"
 	lateOnce verdict = "late once"
 	unserved verdict = "served by none"
+	skipped  verdict = "skipped"
 	worse    verdict = "WORSE"
 	broken   verdict = "BROKEN"
 )
 
-var verdicts = []verdict{served, lateOnce, unserved, worse, broken}
+var verdicts = []verdict{served, lateOnce, unserved, skipped, worse, broken}
 
 func (v verdict) fails() bool { return v == worse || v == broken }
 
