@@ -71,10 +71,12 @@ public final class Bucket implements AutoCloseable {
     /** Whether a failure is the answer of S3 to wrong or expired credentials. */
     public static boolean rejectsCredentials(@Nullable Throwable failure) {
         return failure instanceof AwsServiceException s3
-                && (s3.statusCode() == 401
-                        || s3.statusCode() == 403
-                        || (s3.awsErrorDetails() != null
-                                && "ExpiredToken".equals(s3.awsErrorDetails().errorCode())));
+                && (s3.statusCode() == 401 || s3.statusCode() == 403 || hasCode(s3, "ExpiredToken"));
+    }
+
+    private static boolean hasCode(AwsServiceException answer, String code) {
+        return answer.awsErrorDetails() != null
+                && code.equals(answer.awsErrorDetails().errorCode());
     }
 
     /** Opens another connection with the same settings. */
@@ -133,12 +135,12 @@ public final class Bucket implements AutoCloseable {
         }
     }
 
-    /** Returns the response of a request; empty if its object or upload does not exist. */
+    /** Returns the response of a request; empty if its object or upload does not exist. A missing bucket is a failure. */
     static <T> Optional<T> ifFound(Supplier<T> request) {
         try {
             return Optional.of(request.get());
         } catch (AwsServiceException e) {
-            if (e.statusCode() == NOT_FOUND) {
+            if (e.statusCode() == NOT_FOUND && !hasCode(e, "NoSuchBucket")) {
                 return Optional.empty();
             }
             throw e;

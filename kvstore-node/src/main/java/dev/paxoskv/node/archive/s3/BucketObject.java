@@ -58,9 +58,10 @@ public record BucketObject(String bucket, String key) {
         }
     }
 
+    /** Succeeds if the object is already gone, which Amazon answers with 204, and Google Cloud Storage with 404. */
     void delete(Bucket s3) throws IOException {
-        var _ = s3.call(
-                client -> client.deleteObject(request -> request.bucket(bucket).key(key)));
+        var _ = s3.call(client -> Bucket.ifFound(
+                () -> client.deleteObject(request -> request.bucket(bucket).key(key))));
     }
 
     /** Buckets keep and charge for the parts of uploads that were never completed. */

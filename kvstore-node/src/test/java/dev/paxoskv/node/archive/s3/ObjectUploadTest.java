@@ -58,6 +58,9 @@ class ObjectUploadTest {
     private volatile Download download = Download.INTACT;
     private volatile String signature = "";
 
+    /** The code with which the stub answers a deletion with 404; empty if it succeeds. */
+    private volatile String missing = "";
+
     @BeforeEach
     void logIn() {
         PROPERTIES.forEach(System::setProperty);
@@ -97,6 +100,23 @@ class ObjectUploadTest {
         download = Download.DAMAGED;
         assertThatThrownBy(() -> uploadAndCheck(http())).hasMessage("differs");
         assertThat(methods).containsExactly("PUT", "GET", "DELETE");
+    }
+
+    /** Google Cloud Storage answers like this if another process, or an attempt whose response was lost, was faster. */
+    @Test
+    void deletionsSucceedIfTheObjectIsGoneButNotIfTheBucketIs() throws IOException {
+        BucketObject object = new BucketObject("backups", "one");
+        try (Bucket bucket = new Bucket("backups", http(), new Attempts(Duration.ofMinutes(1), Duration.ZERO))) {
+            missing = "NoSuchKey";
+            object.delete(bucket);
+            missing = "NoSuchUpload";
+            object.abort(bucket, "1");
+
+            missing = "NoSuchBucket";
+            assertThatThrownBy(() -> object.delete(bucket)).hasMessageContaining("status 404");
+            assertThatThrownBy(() -> object.abort(bucket, "1")).hasMessageContaining("status 404");
+        }
+        assertThat(methods).containsExactly("DELETE", "DELETE", "DELETE", "DELETE");
     }
 
     @Test
@@ -175,7 +195,13 @@ class ObjectUploadTest {
                 send(exchange, Md5Utils.md5AsBase64(body).equals(checksum) ? 200 : 400, "");
             }
             case "POST" -> send(exchange, 200, "<Result><UploadId>1</UploadId></Result>");
-            case "DELETE" -> send(exchange, 204, "");
+            case "DELETE" -> {
+                if (missing.isEmpty()) {
+                    send(exchange, 204, "");
+                } else {
+                    send(exchange, 404, "<Error><Code>" + missing + "</Code></Error>");
+                }
+            }
             default -> get(exchange);
         }
         exchange.close();
