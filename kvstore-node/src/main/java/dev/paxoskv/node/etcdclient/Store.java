@@ -32,7 +32,7 @@ public final class Store implements AutoCloseable {
         this.access = access;
         try {
             members = addresses.stream()
-                    .map(address -> new StoreMember(address, access, threads, authority))
+                    .map(address -> new StoreMember(address, access, threads, authority, StoreMember.MAX_IDLE))
                     .toList();
         } catch (RuntimeException e) {
             var _ = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);

@@ -29,18 +29,23 @@ import org.jspecify.annotations.Nullable;
 /** A gRPC connection to one member of etcd or PaxosKV. Thread-safe. Calls block, and throw {@link StoreFailure}. */
 public final class StoreMember {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    /** By default, etcd disconnects a client that pings more often than every five seconds. */
-    private static final int PING_SECONDS = 10;
+    /**
+     * The time after which a silent connection gets a ping, or is closed if it has no call, so that no firewall forgets it. By
+     * default, etcd disconnects a client that pings without a call, or more often than every five seconds.
+     */
+    static final Duration MAX_IDLE = Duration.ofSeconds(10);
 
     private final URI address;
     private final StoreAccess access;
     private final EventLoopGroup threads;
     private final @Nullable String authority;
+    private final Duration maxIdle;
     private ManagedChannel channel;
     /** Null before the login, and empty if authentication is disabled. */
     private volatile @Nullable String token;
 
-    StoreMember(URI address, StoreAccess access, EventLoopGroup threads, @Nullable String authority) {
+    StoreMember(URI address, StoreAccess access, EventLoopGroup threads, @Nullable String authority, Duration maxIdle) {
+        this.maxIdle = maxIdle;
         this.authority = authority;
         this.address = address;
         this.access = access;
@@ -50,6 +55,10 @@ public final class StoreMember {
 
     public URI address() {
         return address;
+    }
+
+    Duration maxIdle() {
+        return maxIdle;
     }
 
     /** Calls a unary method within the timeout of the command. */
@@ -170,8 +179,9 @@ public final class StoreMember {
                 .eventLoopGroup(threads)
                 .channelType(Sockets.connection())
                 .maxInboundMessageSize(Integer.MAX_VALUE) // lists of leases have no pages
-                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS);
+                .idleTimeout(maxIdle.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTime(maxIdle.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(maxIdle.toMillis(), TimeUnit.MILLISECONDS);
         if (authority != null) {
             builder.overrideAuthority(authority);
         }

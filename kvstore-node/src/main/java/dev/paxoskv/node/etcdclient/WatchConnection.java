@@ -24,6 +24,8 @@ import io.netty.handler.codec.http2.Http2FrameAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -60,7 +62,7 @@ public final class WatchConnection implements AutoCloseable {
     private final FrameInput input = new FrameInput(this::awaitFrame);
     private int unacknowledged;
 
-    /** Sends the request. A read fails if it gets nothing for the time {@code silence}. */
+    /** Sends the request. A read fails if it, or a ping, gets nothing for the time {@code silence}. */
     public WatchConnection(
             StoreMember member, WatchRequest request, EventLoopGroup threads, Duration silence, Path workDirectory) {
         frames = new Spool(workDirectory, WINDOW / 4, SPOOLED_BYTES);
@@ -75,10 +77,13 @@ public final class WatchConnection implements AutoCloseable {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel created) {
+                        created.pipeline()
+                                .addLast(
+                                        new IdleStateHandler(member.maxIdle().toMillis(), 0, 0, TimeUnit.MILLISECONDS));
                         if (tls != null) {
                             created.pipeline().addLast(tls);
                         }
-                        created.pipeline().addLast(http, sender);
+                        created.pipeline().addLast(http, sender, new Pinger());
                     }
                 })
                 .connect(Endpoints.host(address), Endpoints.port(address))
@@ -220,6 +225,26 @@ public final class WatchConnection implements AutoCloseable {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             end(Status.UNAVAILABLE.withCause(cause));
+        }
+    }
+
+    /** Keeps a quiet watch known to firewalls, and ends one that they have forgotten before a revision is late. */
+    private final class Pinger extends ChannelInboundHandlerAdapter {
+        private long pingedAt;
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext own, Object event) {
+            if (!(event instanceof IdleStateEvent idle)) {
+                own.fireUserEventTriggered(event);
+            } else if (idle.isFirst()) {
+                pingedAt = System.nanoTime();
+                ChannelHandlerContext context = own.pipeline().context(http);
+                var _ = http.encoder().writePing(context, false, 0, context.newPromise());
+                own.flush();
+            } else if (System.nanoTime() - pingedAt >= silence.toNanos()) {
+                end(Status.DEADLINE_EXCEEDED);
+                var _ = own.close();
+            }
         }
     }
 
