@@ -113,7 +113,7 @@ class ConnectionTest(WithNode):
 
     def test_reads_take_connections_that_were_idle_for_longer_than_writes_do(self) -> None:
         counts = []
-        for idle, request in [(0, "delete"), (0.5, "delete"), (2, "delete"), (20, "get"), (31, "get")]:
+        for idle, request in [(0, "delete"), (0.5, "delete"), (2, "delete"), (4, "get"), (6, "get")]:
             self.now += idle
             getattr(self.client, request)("k")
             counts.append(len(self.opened))

@@ -16,7 +16,8 @@ from ._green import _current_hub
 # A server or proxy may close an idle connection just when a request is sent. A read is then sent again, but the outcome
 # of a write is unknown. Therefore a write takes only a connection that was idle for less than any usual idle timeout.
 _WRITE_IDLE_SECONDS = 1.0
-_READ_IDLE_SECONDS = 30.0
+# A firewall forgets an idle connection without closing it, and a read would then wait for its whole timeout.
+_READ_IDLE_SECONDS = 5.0
 
 # Connections are replaced after this time, so that a busy client follows changes of DNS and of its certificate.
 _CONNECTION_SECONDS = 60.0
