@@ -8,8 +8,12 @@ updates:
       patches:
         update-types: [patch]
         exclude-patterns: ["com.h2database:*"] # the storage depends on its format
-    # These need Netty 4.2 or Vert.x 5, so they can only come with a new Quarkus.
+    # Dependabot proposes only the highest version. Without the limit for Quarkus, that is never a fix of Quarkus 3.
+    # The others need Netty 4.2, Vert.x 5 or Quarkus 4, so they can only come with it.
     ignore:
+      - {dependency-name: "io.quarkus:*", versions: ["[4,)"]}
+      - {dependency-name: "io.quarkus.platform:*", versions: ["[4,)"]}
+      - {dependency-name: "io.quarkiverse.operatorsdk:*", update-types: ["version-update:semver-major"]}
       - {dependency-name: "io.netty:*", versions: ["[4.2,)"]}
       - {dependency-name: "io.vertx:*", versions: ["[5,)"]}
       - {dependency-name: "io.grpc:*", versions: ["[1.83,)"]}
