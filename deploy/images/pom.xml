@@ -21,6 +21,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <base>docker.io/library/eclipse-temurin:25-jre@sha256:4ed132f6832e9804b123e89a849a7b4502756ae64a4ee08ebab939d9d5d0a9fa</base>
     <repository>ghcr.io/paxoskv</repository>
+    <source.url>https://source.invalid</source.url>
     <tag>0.4.0</tag>
     <platform>amd64</platform>
   </properties>
@@ -52,7 +53,7 @@
             <labels>
               <org.opencontainers.image.title>${program}</org.opencontainers.image.title>
               <org.opencontainers.image.version>${tag}</org.opencontainers.image.version>
-              <org.opencontainers.image.source>https://github.com/paxoskv/paxoskv</org.opencontainers.image.source>
+              <org.opencontainers.image.source>${source.url}</org.opencontainers.image.source>
               <org.opencontainers.image.licenses>MIT</org.opencontainers.image.licenses>
             </labels>
           </container>

@@ -30,7 +30,25 @@ replace() {
 
 # The sources link runbooks and other pages on the branch main. A release links those of its tag; a snapshot has none.
 if [ "$version" = "$maven_version" ]; then git_ref=v$version; else git_ref=main; fi
-pin_links() { replace "$1" '*' '/(blob|tree)/main/(src-docs|helm|deploy)' "/\\1/$git_ref/\\2"; }
+
+# name_publisher PATH: the sources name the owner "paxoskv" on GitHub, who can be a stranger. This puts the publisher's
+# repository of images and source code into a text file, or into those of a directory. Call it once for each file.
+name_publisher() {
+  replace "$1" '*' '/(blob|tree)/main/(src-docs|helm|deploy)' "/\\1/$git_ref/\\2"
+  replace "$1" '*' 'https://github\.com/paxoskv(/paxoskv)?' "$source"
+  replace "$1" '*' 'https://raw\.githubusercontent\.com/paxoskv/paxoskv/main/' "$source/raw/$git_ref/"
+  replace "$1" '*' 'ghcr\.io/paxoskv' "$repository"
+}
+
+# Finds what name_publisher cannot change or does not get, such as compiled code and the labels of images.
+require_own_names() {
+  if command -v python3 >/dev/null; then
+    python3 "$root/deploy/releasing/owners.py" "$out" "$repository" "$source" ||
+      fail "the files above name an owner that is not yours; build all steps with the same --repository and --source"
+  else
+    warn "the files are not searched for the names of another owner, because python3 is missing"
+  fi
+}
 
 # The pages keep their paths, which other files mention. Their links to code and manifests lead to the repository.
 copy_manual() {
@@ -58,8 +76,7 @@ create_home() {
     fail "the license notices are missing; run the step compile"
   copy_manual
   copy_monitoring
-  pin_links "$home/monitoring"
-  pin_links "$home/systemd"
+  name_publisher "$home"
 }
 
 copy_program() {
@@ -105,27 +122,23 @@ pack_executable() {
   pack "paxoskv-$version-native" "paxoskv-$version-native-linux-$machine.tar.gz"
 }
 
-with_repository() { sed "s|$published/|$repository/|g" "$1"; }
-
 pack_kubernetes_files() {
   # A packaged chart is an archive of its directory.
   for chart in paxoskv-operator paxoskv-cluster paxoskv-etcd; do
     cp -R "$root/helm/$chart" "$work"
-    (cd "$root/helm" && grep -rlF "$published/" "$chart") | while read -r file; do
-      with_repository "$root/helm/$file" >"$work/$file"
-    done
     cp "$root/LICENSE" "$work/$chart"
-    pin_links "$work/$chart"
+    name_publisher "$work/$chart"
     fix_times "$chart"
     pack "$chart" "$chart-$version.tgz"
   done
-  with_repository "$root/deploy/jobs/undo.yaml" >"$out/undo.yaml"
+  cp "$root/deploy/jobs/undo.yaml" "$out"
   sed 's|deploy/undo|paxoskv-undo|' "$root/deploy/undo" >"$out/paxoskv-undo"
   chmod 755 "$out/paxoskv-undo"
-  # Without this variable, the operator takes the members' image from the default repository.
-  with_repository "$root/deploy/install.yaml" | sed "s|^\( *\)- name: PAXOSKV_OPERATOR_IDENTITY\$|\1- name: PAXOSKV_OPERATOR_IMAGE\\
-\1  value: $repository/paxoskv\\
-&|" >"$out/install.yaml"
+  # The variable shows users of a mirror where to change the members' image.
+  sed "s|^\( *\)- name: PAXOSKV_OPERATOR_IDENTITY\$|\1- name: PAXOSKV_OPERATOR_IMAGE\\
+\1  value: ghcr.io/paxoskv/paxoskv\\
+&|" "$root/deploy/install.yaml" >"$out/install.yaml"
+  for name in install.yaml undo.yaml paxoskv-undo; do name_publisher "$out/$name"; done
 }
 
 pack_clients() {
@@ -139,7 +152,7 @@ pack_clients() {
   if "$python" -m pip --version >/dev/null 2>&1; then
     # pip leaves files beside the sources.
     cp -R "$root/kvstore-node/clients/python" "$work"
-    pin_links "$work/python"
+    name_publisher "$work/python"
     "$python" -m pip wheel --quiet --disable-pip-version-check --no-deps --wheel-dir "$out" "$work/python" ||
       fail "pip could not build the Python client; see above"
     [ -r "$out/paxoskv-$version-py3-none-any.whl" ] ||

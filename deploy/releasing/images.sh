@@ -7,7 +7,7 @@ jib() {
   shift
   for module in node operator; do
     mvn -f deploy/images/pom.xml "com.google.cloud.tools:jib-maven-plugin:3.5.2:$goal" "-P$module" "$@" \
-      "-Dtag=$version" "-Drepository=$repository" ${base:+"-Dbase=$base"}
+      "-Dsource.url=$source" "-Dtag=$version" "-Drepository=$repository" ${base:+"-Dbase=$base"}
   done
 }
 

@@ -9,8 +9,7 @@ import java.util.Optional;
 @ConfigMapping(prefix = "paxoskv.operator")
 public interface OperatorSettings {
 
-    /** The image repository of the members, for resources that do not set one. */
-    @WithDefault("ghcr.io/paxoskv/paxoskv")
+    /** The image repository of the members, for resources that do not set one. The build sets its default. */
     String image();
 
     /** The delay until the next reconciliation after a change. By then, most effects are visible. */

@@ -23,7 +23,7 @@ class KindScriptsTest {
         assertThat(run.calls())
                 .containsSubsequence(
                         "docker info",
-                        "mvnw --quiet --batch-mode -Dquick -DskipTests package",
+                        "mvnw --quiet --batch-mode -Dquick -DskipTests -Dimage.repository=ghcr.io/paxoskv package",
                         "kind get clusters",
                         "kind create cluster --name paxoskv --wait 180s --config "
                                 + directory.resolve("deploy/kind/cluster.yaml"),

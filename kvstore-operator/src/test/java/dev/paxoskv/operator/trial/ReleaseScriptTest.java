@@ -16,11 +16,15 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the files that {@code deploy/release} creates, with stubs for the build and for Helm. */
 @EnabledOnOs(OS.LINUX)
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleaseScriptTest {
     private static final String SCRIPT = "deploy/release";
     private static final String TEAM = "registry.example/team";
+    private static final String SOURCE = "https://code.example/team/kv";
     private static final String CLIENT = "paxoskv-client-" + VERSION;
     private static final String JIB = "mvnw --quiet --batch-mode -f deploy/images/pom.xml com.google.cloud.tools";
 
@@ -153,7 +158,7 @@ class ReleaseScriptTest {
 
     @Test
     void archiveHasManualAndMonitoringWithLinksToItsVersion() throws IOException {
-        Run run = withoutManual().with("src-docs").runFile(SCRIPT, "--steps", "packages");
+        Run run = withoutManual().with("src-docs").runFile(SCRIPT, "--source", SOURCE, "--steps", "packages");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(output("sh", "-c", "for file in *gz; do tar -xzf $file; done"))
@@ -165,7 +170,7 @@ class ReleaseScriptTest {
 
         YAMLMapper yaml = new YAMLMapper();
         JsonNode resource = yaml.readTree(Files.readString(directory.resolve("deploy/monitoring/cluster-alerts.yaml"))
-                .replace("/blob/main/", "/blob/v" + VERSION + "/"));
+                .replace("https://github.com/paxoskv/paxoskv/blob/main/", SOURCE + "/blob/v" + VERSION + "/"));
         assertThat(yaml.readTree(home.resolve("monitoring/cluster-alerts.yaml").toFile()))
                 .isEqualTo(resource.get("spec"));
 
@@ -178,7 +183,7 @@ class ReleaseScriptTest {
                 .isEmpty();
         assertThat(home.resolve("src-docs/contributing.md"))
                 .content()
-                .contains("](https://github.com/paxoskv/paxoskv/blob/v" + VERSION + "/pom.xml)");
+                .contains("](" + SOURCE + "/blob/v" + VERSION + "/pom.xml)");
     }
 
     @Test
@@ -355,6 +360,98 @@ class ReleaseScriptTest {
                 .containsPattern("name: PAXOSKV_OPERATOR_IMAGE\\s+value: " + TEAM + "/paxoskv\n");
     }
 
+    /** Has all the text files of a release. The wheel is a stub with the metadata of the real one. */
+    private StubbedCopy withPython() throws IOException {
+        Path python = Path.of("/usr/bin/python3");
+        assumeTrue(Files.exists(python), "skipped: python3 is not installed");
+        return withoutManual()
+                .with("src-docs")
+                .with("kvstore-node/clients/python/pyproject.toml")
+                .withScript("bin/python3", """
+                    case $* in
+                      *"-m venv "*) exit 1 ;;
+                      *" wheel "*) for last; do :; done; cp "$last/pyproject.toml" "%s/paxoskv-%s-py3-none-any.whl" ;;
+                      *owners.py*) exec %s "$@" ;;
+                    esac
+                    """.formatted(release(), VERSION, python));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', localhost/paxoskv, https://source.invalid",
+        "--repository " + TEAM + " --source " + SOURCE + "/, " + TEAM + ", " + SOURCE,
+        "--repository ghcr.io/paxoskv-2 --source https://github.com/paxoskv-2/kv, ghcr.io/paxoskv-2, https://github.com/paxoskv-2/kv",
+        "--repository ghcr.io/paxoskv --source https://github.com/paxoskv/kv, ghcr.io/paxoskv, https://github.com/paxoskv/kv"
+    })
+    void allFilesNameTheirPublisher(String options, String repository, String source) throws IOException {
+        Run run =
+                withPython().runFile(SCRIPT, ("--arch amd64 " + options).strip().split(" ", -1));
+
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        assertThat(run.output().contains("lead nowhere")).isEqualTo(options.isEmpty());
+        assertThat(run.callsWith("-Dsbom"))
+                .singleElement()
+                .asString()
+                .contains("-Dimage.repository=" + repository + " ");
+        assertThat(run.callsWith(JIB)).hasSize(2).allMatch(call -> call.contains("-Dsource.url=" + source + " "));
+        String pages = source + "/blob/v" + VERSION + "/src-docs/";
+        assertThat(String.join("\n", output("sh", "-c", "tar -xzOf *-cluster-*.tgz")))
+                .contains("home: " + source + "\n", "url: " + source + "\n", "runbook_url: " + pages)
+                .contains("icon: " + source + "/raw/v" + VERSION + "/helm/icon.svg");
+        assertThat(String.join("\n", output("tar", "-xzOf", "paxoskv-" + VERSION + ".tar.gz")))
+                .contains("imageRepository: " + repository + "\n", "Documentation=" + pages);
+        assertThat(String.join("\n", output("sh", "-c", "cat *.whl"))).contains(pages);
+    }
+
+    /** The name is compiled into a class, in a jar, in a compressed layer of an image. */
+    @ParameterizedTest
+    @CsvSource({
+        "ghcr.io/paxoskv/paxoskv, 1",
+        "https://GitHub.com/PaxosKV, 1",
+        "git@github.com:paxoskv/paxoskv.git, 1",
+        "https://raw.githubusercontent.com/paxoskv/paxoskv, 1",
+        "ghcr.io/paxoskv-2/paxoskv https://github.com/team/paxoskv paxoskv.dev/v1 dev.paxoskv.node, 0"
+    })
+    void getsNoChecksumsIfANestedFileNamesTheOwnerInTheSources(String text, int exitCode) throws IOException {
+        StubbedCopy copy = withPython().built("target/release/SHA256SUMS");
+        try (ZipOutputStream jar =
+                new ZipOutputStream(Files.newOutputStream(release().resolve("app.jar")))) {
+            jar.putNextEntry(new ZipEntry("Main.class"));
+            jar.write(("\0" + text + "\0").getBytes(StandardCharsets.UTF_8));
+        }
+        assertThat(output("sh", "-c", "tar -czf layer app.jar && tar -cf image.tar layer && rm app.jar layer"))
+                .isEmpty();
+
+        Run run = copy.runFile(SCRIPT, "--repository", TEAM, "--source", SOURCE, "--steps", "checksums");
+
+        assertThat(run.exitCode()).as(run.output()).isEqualTo(exitCode);
+        assertThat(run.output().contains("image.tar!layer!app.jar!Main.class names the owner"))
+                .isEqualTo(exitCode == 1);
+        assertThat(Files.exists(release().resolve("SHA256SUMS"))).isEqualTo(exitCode == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "echo text | gzip | head -c 15 >file, cannot unpack file",
+        "echo text >file; for i in $(seq 9); do gzip file; mv file.gz file; done, more than 8 archives",
+        "echo text >file; for i in $(seq 8); do gzip file; mv file.gz file; done, SHA256SUMS"
+    })
+    void getsNoChecksumsIfAFileCannotBeSearched(String script, String result) throws IOException {
+        StubbedCopy copy = withPython().built("target/release/file");
+        assertThat(output("sh", "-c", script)).isEmpty();
+
+        Run run = copy.runFile(SCRIPT, "--steps", "checksums");
+
+        assertThat(run.output()).contains(result);
+        assertThat(run.exitCode()).isEqualTo(result.equals("SHA256SUMS") ? 0 : 1);
+    }
+
+    @Test
+    void operatorGetsItsDefaultImageFromTheBuild() throws IOException {
+        assertThat(Files.readAllLines(Path.of("target/classes/application.properties")))
+                .contains("paxoskv.operator.image=" + System.getProperty("image.repository") + "/paxoskv");
+    }
+
     @Test
     void engineBuildsForThisMachineAndPushesBothArchitectures() throws IOException {
         String node = TEAM + "/paxoskv:" + VERSION;
@@ -401,6 +498,8 @@ class ReleaseScriptTest {
                 "--steps push",
                 "--steps ",
                 "--repository https://a",
+                "--source github.com/a/b",
+                "--source https://user:secret@github.com/a/b",
                 "--repository a --push b")) {
             assertThat(copy.runFile(SCRIPT, options.split(" ", -1)).exitCode())
                     .as(options)
@@ -413,7 +512,8 @@ class ReleaseScriptTest {
     @Test
     void buildOfImagesHasTheOptionsOfTheScript() throws IOException {
         assertThat(Files.readString(Path.of("..", "deploy", "images", "pom.xml")))
-                .contains("<id>node</id>", "<id>operator</id>", "${platform}", "${tag}", "${repository}", "${base}");
+                .contains("<id>node</id>", "<id>operator</id>", "${platform}", "${tag}", "${repository}", "${base}")
+                .contains("${source.url}");
     }
 
     /** A tag can change its content. An image with a digest cannot. */
