@@ -14,6 +14,7 @@ part_names() {
     test_classes | awk -v build="${1:-}" 'build != "native" || /IT$/ { print $1 }'
     printf '%s\n' comparison client-libraries
     [ "${1:-}" = jvm ] || echo etcd-suites # most of its tests allow too little time to start a JVM
+    [ "${1:-}" = jvm ] || echo kernels     # it needs a release with the native files
   } | sort -u
 }
 
@@ -31,12 +32,24 @@ compare_behavior() {
   kvstore-node/src/bench/compare-behavior --subject "${NATIVE_PAXOSKV:-.}" "$@"
 }
 
+# Argument: a part. Prints what it lacks, if it cannot run.
+missing_for_part() {
+  local build=jvm
+  [ -z "${NATIVE_PAXOSKV:-}" ] || build=native
+  if [ "$1" = kernels ]; then
+    [ -n "${RELEASE_FILES:-}" ] || echo "has no files of deploy/release --native (see RELEASE_FILES)"
+  elif ! part_names "$build" | grep -x "$1" >/dev/null; then
+    echo "has no test of the $build build (see NATIVE_PAXOSKV)"
+  fi
+}
+
 run_part() {
   local day=$(($(date +%s) / 86400))
   case $1 in
     comparison) install_package ip iproute2 && compare_behavior --seeds "${day}00-${day}99" firewall ;;
     client-libraries) install_node && kvstore-node/src/bench/client-libraries ;;
     etcd-suites) install_package ip iproute2 && kvstore-node/src/bench/etcd-suites --jobs 2 ;;
+    kernels) install_emulator && deploy/releasing/check-kernels "$RELEASE_FILES" ;;
     *) run_test_classes "$1" ;;
   esac
 }

@@ -74,6 +74,14 @@ install_patroni() {
   }
 }
 
+# For deploy/releasing/check-kernels. Ubuntu has Debian's keys in a package that it does not install by default.
+install_emulator() {
+  local PATH=$PATH:/usr/sbin
+  install_package qemu-system-x86_64 qemu-system-x86 && install_package mkfs.ext4 e2fsprogs &&
+    install_package mkfs.xfs xfsprogs && install_package openssl openssl &&
+    { [ -r /usr/share/keyrings/debian-archive-keyring.gpg ] || install_package debian-archive-keyring debian-archive-keyring; }
+}
+
 # The workflow sets REQUIRE_TOOLS, so that it does not pass without these tests.
 skip() {
   echo "$1 are skipped: $2 cannot be installed" >&2

@@ -125,7 +125,9 @@ jobs:
         run: |
           sudo mkdir /srv/native
           sudo tar -C /srv/native --strip-components=1 -xzf "$RUNNER_TEMP"/release/*-native-linux-amd64.tar.gz
-      - run: .ci/as-root env NATIVE_PAXOSKV=/srv/native/bin/paxoskv .ci/run --part ${{ matrix.part }}
+      - run: >-
+          .ci/as-root env NATIVE_PAXOSKV=/srv/native/bin/paxoskv RELEASE_FILES="$RUNNER_TEMP/release"
+          .ci/run --part ${{ matrix.part }}
 
   # The scans need no other job, so that a failed test does not hide a vulnerability.
   scan:
