@@ -20,6 +20,7 @@ from machines.disk import BLOCK, Disk
 PATIENCE = 300  # seconds for each command and each wait; emulation is slow
 AGENT = "/usr/local/bin/agent"
 SYSTEMD = "/lib/systemd/systemd"
+DISK_OPTIONS = f"logical_block_size={BLOCK},physical_block_size={BLOCK},write-cache=on"
 END_OF_OUTPUT = re.compile(rb"agent: status (\d+)\n")
 LOGS = "tail -v -n 200 /var/log/*.log || true; [ ! -d /run/systemd/system ] || journalctl --no-pager -n 200"
 
@@ -80,7 +81,7 @@ def booted(
     cables = [disk.connect() for disk in disks]
     for number, cable in enumerate(cables):
         command += ["-blockdev", f"nbd,node-name=disk{number},server.type=fd,server.str={cable.fileno()}"]
-        command += ["-device", f"virtio-blk-pci,drive=disk{number},logical_block_size={BLOCK},write-cache=on"]
+        command += ["-device", f"virtio-blk-pci,drive=disk{number},{DISK_OPTIONS}"]
     inherited = [guest_line, *cables]
     with files.with_name("console.log").open("a") as log:
         descriptors = [each.fileno() for each in inherited]
