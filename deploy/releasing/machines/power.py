@@ -24,6 +24,7 @@ from machines.qemu import PATIENCE, Machine, booted
 from machines.workspace import Workspace
 
 FORMATS = {"ext4": f"mkfs.ext4 -q -b {BLOCK}", "xfs": f"mkfs.xfs -q -s size={BLOCK}"}
+WRITEBACK_TIMERS = ("vm/dirty_writeback", "vm/dirty_expire", "fs/xfs/xfssyncd")
 WRITERS = 4
 WRITES = range(150, 300)  # the least number for each node before a cut
 
@@ -113,8 +114,8 @@ class Load:
 
 
 def recover(machine: Machine, work: Workspace, program: Program, volumes: Sequence[Volume], cut: Cut) -> list[Process]:
-    # The kernel must not write on its own what a node fails to sync.
-    machine.run("echo 0 >/proc/sys/vm/dirty_writeback_centisecs; echo 360000 >/proc/sys/fs/xfs/xfssyncd_centisecs")
+    # The kernel must not write on its own what a node fails to sync. With an interval of 0, it does so at once.
+    machine.run("; ".join(f"echo 360000 >/proc/sys/{timer}_centisecs" for timer in WRITEBACK_TIMERS))
     program.install(machine)
     nodes = [Process(machine, f"node-on-{volume.file_system}", volume.place, work.etc) for volume in volumes]
     for node, volume in zip(nodes, volumes):
