@@ -122,7 +122,7 @@ class ConnectionTest(WithNode):
         self.assertEqual(1, self.open_connections())
 
     def test_a_busy_connection_is_replaced_after_a_minute(self) -> None:
-        for self.now in (0, 25, 50, 75):
+        for self.now in range(0, 76, 4):
             self.client.get("k")
 
         self.assertEqual(2, len(self.opened))
