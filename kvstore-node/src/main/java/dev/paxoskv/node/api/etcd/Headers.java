@@ -26,7 +26,7 @@ final class Headers {
 
     ResponseHeader at(long revision) {
         Names current = names;
-        if (System.nanoTime() - current.lookedUp > MAX_AGE_NANOS) {
+        if (current.round == 0 || System.nanoTime() - current.lookedUp > MAX_AGE_NANOS) {
             current = Names.of(node.get());
             names = current;
         }
@@ -35,6 +35,11 @@ final class Headers {
 
     static ResponseHeader of(NodeStatus status, long revision) {
         return Names.of(status).header(revision);
+    }
+
+    /** A new learner follows a leader before it has promised any ballot. */
+    static long term(NodeStatus status) {
+        return Math.max(status.promised().round(), status.leader().round());
     }
 
     /** Returns the header of a response inside a transaction's response. */
@@ -48,7 +53,7 @@ final class Headers {
             return new Names(
                     status.genesis().map(genesis -> genesis.cluster().value()).orElse(0L),
                     status.member().value(),
-                    status.promised().round(),
+                    term(status),
                     System.nanoTime());
         }
 

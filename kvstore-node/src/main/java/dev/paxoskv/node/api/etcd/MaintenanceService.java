@@ -289,7 +289,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 .setDbSize(usedBytes)
                 .setLeader(status.leader().member().value())
                 .setRaftIndex(status.commitIndex())
-                .setRaftTerm(status.promised().round())
+                .setRaftTerm(Headers.term(status))
                 .setRaftAppliedIndex(status.appliedIndex())
                 .setDbSizeInUse(usedBytes)
                 .setIsLearner(EtcdProbe.isLearner(status))
