@@ -62,7 +62,7 @@ def command_line(system: System, files: Path, ports: Iterable[int], init: str) -
         *"qemu-system-x86_64 -nodefaults -display none -no-reboot -cpu max -smp 2 -m 4G".split(),
         *(word for name in accelerators for word in ("-accel", name)),
         *("-kernel", str(system.kernel), "-initrd", str(system.initrd)),
-        *("-append", f"console=ttyS0 quiet panic=-1 mitigations=off next={init}"),
+        *("-append", f"console=ttyS0 quiet panic=-1 mitigations=off systemd.getty_auto=no next={init}"),
         *("-netdev", f"user,id=net,restrict=on{forwards}", "-device", "virtio-net-pci,netdev=net,romfile="),
         *("-drive", f"id=root,if=none,format=raw,snapshot=on,file={system.root}"),
         *("-drive", f"id=files,if=none,format=raw,readonly=on,file={files}"),

@@ -15,6 +15,7 @@ from machines.qemu import SYSTEMD, booted
 from machines.workspace import Workspace
 
 OLD_UNIT = Path(__file__).with_name("paxoskv-0.4.0.service")
+INSTALLED_UNIT = "/etc/systemd/system/paxoskv.service"
 PAGE = "src-docs/operations/install-on-servers.md"
 
 
@@ -25,6 +26,11 @@ def installation_commands(tarball: Path) -> str:
         raise Failure(f"{PAGE} has no commands")
     # Between releases, the manual names the previous version.
     return re.sub(r"paxoskv-\d+\.\d+\.\d+", tarball.name.split("-linux-")[0], block[1]).replace("sudo ", "")
+
+
+def directives(unit: str) -> list[str]:
+    """The lines that affect the service."""
+    return re.findall(r"(?m)^(?!Documentation=)\w+=.*", unit)
 
 
 class Service(Node):
@@ -43,7 +49,9 @@ class Service(Node):
         self.require_state("active")
 
     def configure(self) -> None:
-        variables = "".join(f"{name}={value}\n" for name, value in SETTINGS.items())
+        # Under emulation, the second JIT compiler would only delay the start.
+        settings = {**SETTINGS, "PAXOSKV_JAVA_OPTS": "-XX:TieredStopAtLevel=1"}
+        variables = "".join(f"{name}={value}\n" for name, value in settings.items())
         self.machine.run(f"""
             cp /mnt/etc/* /etc/paxoskv; printf %s '{variables}' >>/etc/paxoskv/node.env
             mkdir /etc/systemd/system/paxoskv.service.d
@@ -75,7 +83,8 @@ def check_service(system: System, work: Workspace, jvm_tarball: Path, native_tar
         service.configure()
         written: dict[str, str] = {}
         service.serve_and_stop("the JVM with its unit", written)
-        machine.run(f"cp /mnt/{OLD_UNIT.name} /etc/systemd/system/paxoskv.service; systemctl daemon-reload")
-        service.serve_and_stop("the JVM with the unit of 0.4.0", written)
+        if directives(machine.run(f"cat {INSTALLED_UNIT}")) != directives(OLD_UNIT.read_text()):
+            machine.run(f"cp /mnt/{OLD_UNIT.name} {INSTALLED_UNIT}; systemctl daemon-reload")
+            service.serve_and_stop("the JVM with the unit of 0.4.0", written)
         machine.run("ln -sfn /mnt/native /opt/paxoskv")
         service.serve_and_stop("the native executable with the unit of 0.4.0", written)
