@@ -114,7 +114,7 @@ class Load:
 
 
 def recover(machine: Machine, work: Workspace, program: Program, volumes: Sequence[Volume], cut: Cut) -> list[Process]:
-    # The kernel must not write on its own what a node fails to sync. With an interval of 0, it does so at once.
+    # The kernel must not write on its own what a node fails to sync. An interval of 0 does not prevent that.
     machine.run("; ".join(f"echo 360000 >/proc/sys/{timer}_centisecs" for timer in WRITEBACK_TIMERS))
     program.install(machine)
     nodes = [Process(machine, f"node-on-{volume.file_system}", volume.place, work.etc) for volume in volumes]
