@@ -115,4 +115,4 @@ class Process(Node):
         status = self.machine.run(f"""
             kill $(cat {self.control_group()}/cgroup.procs)
             until [ -s /run/{self.name} ]; do sleep 0.5; done; cat /run/{self.name}""")
-        require(status in ("0", "143"), f"{self.name} exited with {status} after SIGTERM")
+        require(status == "0", f"{self.name} exited with {status} after SIGTERM")
