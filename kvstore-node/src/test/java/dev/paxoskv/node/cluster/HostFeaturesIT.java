@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -123,7 +124,8 @@ class HostFeaturesIT {
 
     private static Set<String> featuresOf(List<String> restrictions) {
         return restrictions.stream()
-                .flatMap(each -> Stream.of(LOSSES.get(each).split(" ")))
+                .flatMap(each ->
+                        Stream.of(Objects.requireNonNull(LOSSES.get(each)).split(" ")))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
