@@ -5,6 +5,7 @@ import dev.paxoskv.node.host.ProcFiles;
 import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.network.TcpOptions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jboss.logging.Logger;
@@ -21,28 +22,16 @@ final class HostCheck {
         vitals.watchHost(HostFeature::missing);
         // The start uses the other features by itself. These are used later, or by libraries that report no failure.
         TcpOptions.tryForClients();
-        for (String file : List.of("/proc/self/status", "/proc/self/stat", "/proc/stat")) {
-            tryToRead(file, HostFeature.PROCESS_METRICS);
-        }
-        if (hasIpv6()) {
-            tryToRead("/proc/net/if_inet6", HostFeature.IPV6);
-        }
-    }
-
-    private static void tryToRead(String file, HostFeature needing) {
         try {
-            var _ = ProcFiles.read(Path.of(file));
+            for (String file : List.of("/proc/self/status", "/proc/self/stat", "/proc/stat")) {
+                var _ = ProcFiles.read(Path.of(file));
+            }
         } catch (IOException hidden) {
-            needing.reportMissing(hidden);
+            HostFeature.PROCESS_METRICS.reportMissing(hidden);
         }
-    }
-
-    /** A sandbox that shows only processes still has this copy of the file from which Java learns about IPv6. */
-    private static boolean hasIpv6() {
-        try {
-            return !ProcFiles.read(Path.of("/proc/self/net/if_inet6")).isBlank();
-        } catch (IOException switchedOff) {
-            return false;
+        // Java looks for IPv6 in /proc/net/if_inet6. If only that file is missing, IPv6 is switched off on purpose.
+        if (!Files.isDirectory(Path.of("/proc/net"))) {
+            HostFeature.IPV6.reportMissing("/proc/net is hidden");
         }
     }
 }

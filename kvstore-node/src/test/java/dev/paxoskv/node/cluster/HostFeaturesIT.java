@@ -112,9 +112,6 @@ class HostFeaturesIT {
         if (!restrictions.contains(WITHOUT_EPOLL)) {
             expected.addAll(usual);
         }
-        if (linesOf("/proc/net/if_inet6").findAny().isEmpty()) {
-            expected.remove("ipv6");
-        }
         if (!NativeExecutable.isSelected()) {
             expected.remove("cpu_limit"); // the JVM reads this limit itself
         }
