@@ -38,7 +38,7 @@ record ShellBlock(String page, int line, String mark, String text) {
     /** Why the build does not run a block, with a pattern that finds the reason in the commands. */
     private static final Map<String, Pattern> REASONS = Map.of(
             "starts a build", Pattern.compile("\\./mvnw |deploy/(?:images/|release|local/up --native)"),
-            "runs a long test", Pattern.compile("/src/(?:bench|e2e)/"),
+            "runs a long test", Pattern.compile("/src/(?:bench|e2e)/|/check-kernels "),
             "needs other software", Pattern.compile("\\b(?:docker|openapi-generator-cli|spin)\\b"),
             "installs a service", Pattern.compile("\\bsudo "));
 

@@ -2,9 +2,11 @@ package dev.paxoskv.node.service.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
 import dev.paxoskv.node.statemachine.AuthState;
+import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.tls.CommonName;
 import java.io.IOException;
@@ -27,13 +29,14 @@ public final class AuthTargets {
     /** All targets. */
     public static List<FuzzTarget> all() {
         Tokens tokens = new Tokens(System::currentTimeMillis, Tokens.LIFE);
+        AuthState knowingItsKey = stateWith(tokens.publicKey());
         try (TestIssuer issuer = new TestIssuer()) {
             return List.of(
                     new FuzzTarget(
                             "login token",
                             List.of(tokens.issue(new Principal("alice", 3)).getBytes(UTF_8)),
                             Set.of(InvalidTokenException.class),
-                            input -> tokens.verify(new String(input, UTF_8), AuthState.INITIAL)),
+                            input -> tokens.verify(new String(input, UTF_8), knowingItsKey)),
                     webTokens(issuer),
                     new FuzzTarget(
                             "keys of an issuer",
@@ -48,6 +51,14 @@ public final class AuthTargets {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static AuthState stateWith(byte[] tokenKey) {
+        LocalKeyValueService store = new LocalKeyValueService();
+        store.write(new Operation.OnBehalf(Principal.NODE, new Operation.AddTokenKey(tokenKey)))
+                .join();
+        store.watches().close();
+        return store.auth();
     }
 
     private static FuzzTarget webTokens(TestIssuer issuer) throws IOException {
