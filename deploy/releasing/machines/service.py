@@ -14,7 +14,7 @@ from machines.programs import NativeTarball
 from machines.qemu import SYSTEMD, booted
 from machines.workspace import Workspace
 
-OLD_UNIT = Path(__file__).with_name("paxoskv-0.4.0.service")
+OLD_UNIT = Path(__file__).with_name("paxoskv-0.4.service")
 INSTALLED_UNIT = "/etc/systemd/system/paxoskv.service"
 PAGE = "src-docs/operations/install-on-servers.md"
 
@@ -85,6 +85,6 @@ def check_service(system: System, work: Workspace, jvm_tarball: Path, native_tar
         service.serve_and_stop("the JVM with its unit", written)
         if directives(machine.run(f"cat {INSTALLED_UNIT}")) != directives(OLD_UNIT.read_text()):
             machine.run(f"cp /mnt/{OLD_UNIT.name} {INSTALLED_UNIT}; systemctl daemon-reload")
-            service.serve_and_stop("the JVM with the unit of 0.4.0", written)
+            service.serve_and_stop("the JVM with the unit of 0.4", written)
         machine.run("ln -sfn /mnt/native /opt/paxoskv")
-        service.serve_and_stop("the native executable with the unit of 0.4.0", written)
+        service.serve_and_stop("the native executable with the unit of 0.4", written)
