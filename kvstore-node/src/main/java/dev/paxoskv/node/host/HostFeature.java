@@ -48,7 +48,7 @@ public enum HostFeature {
             "If you need IPv6, let the node read /proc/net/if_inet6, which systemd hides with ProcSubset=pid."),
     FREE_SPACE(
             "the free space of its volume, so it cannot reject new data before the volume is full",
-            "Set PAXOSKV_STORAGE_QUOTA, or use a volume that reports its size.");
+            "On such a volume, only PAXOSKV_STORAGE_QUOTA limits the data.");
 
     /** Other systems are for development, and lack most of the features. */
     private static final boolean IS_LINUX = System.getProperty("os.name").equals("Linux");

@@ -43,7 +43,7 @@ final class Dangers {
                                 reported.member(),
                                 "crl_expires",
                                 "has a revocation list that " + when,
-                                "Get a current list from the CA. A node does not start with an expired one.")));
+                                "Get a current list from the CA. An expired one stays in force.")));
     }
 
     private static MemberStatus.Security securityOf(ClusterStatus.Reported reported) {

@@ -162,7 +162,9 @@ public final class Authenticator implements AutoCloseable {
             try {
                 return shared.verify(token, auth);
             } catch (InvalidTokenException ofKey) {
-                throw shared.wasVerified(token) ? ofKey : ofIssuer;
+                throw shared.wasVerified(token)
+                        ? ofKey
+                        : new InvalidTokenException(ofIssuer.getMessage() + "; and " + ofKey.getMessage());
             }
         }
     }
