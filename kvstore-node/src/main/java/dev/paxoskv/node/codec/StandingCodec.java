@@ -32,7 +32,6 @@ public final class StandingCodec {
                 .setMember(member.value())
                 .putAllWriters(state.journal().writers())
                 .setRolledBack(state.journal().rolledBack())
-                .setReplacedCluster(encode(state.others().replaced()))
                 .setCompleteAfter(state.comparison().completeAfter())
                 .setServed(state.others().served())
                 .setRetired(state.retired())
@@ -45,7 +44,12 @@ public final class StandingCodec {
                     .setCluster(rival.cluster().value())
                     .addAllAddresses(rival.addresses())
                     .setText(rival.text())
-                    .setUntilQuorum(rival.isProvisional());
+                    .setUntilQuorum(rival.isProvisional())
+                    .setMetWhileServing(rival.metWhileServing());
+        }
+        OtherClusters.Predecessor predecessor = state.others().predecessor();
+        if (predecessor != null) {
+            out.setReplacedCluster(predecessor.cluster().value()).addAllReplacedAddresses(predecessor.addresses());
         }
         state.others().ignored().forEach(cluster -> out.addIgnoredClusters(cluster.value()));
         state.content().disputes().forEach(other -> out.addContentDisputes(other.value()));
@@ -106,17 +110,22 @@ public final class StandingCodec {
                         new ClusterId(each.getCluster()),
                         List.copyOf(each.getAddressesList()),
                         each.getText(),
-                        each.getUntilQuorum()))
+                        each.getUntilQuorum(),
+                        each.getMetWhileServing()))
                 .toList();
         List<ClusterId> ignored =
                 in.getIgnoredClustersList().stream().map(ClusterId::new).toList();
+        OtherClusters.Predecessor predecessor = in.getReplacedCluster() == 0
+                ? null
+                : new OtherClusters.Predecessor(
+                        new ClusterId(in.getReplacedCluster()), List.copyOf(in.getReplacedAddressesList()));
         return new Standing.State(
                 new JournalHistory.State(new TreeMap<>(in.getWritersMap()), marks, in.getRolledBack()),
                 new Comparison.State(decode(in.getDigestsList()), in.getCompleteAfter(), differences),
                 new ContentComparison.State(
                         in.getContentDisputesList().stream().map(MemberId::new).toList(),
                         in.hasOutvotedBy() ? decode(in.getOutvotedBy()) : null),
-                new OtherClusters.State(rivals, ignored, cluster(in.getReplacedCluster()), in.getServed()),
+                new OtherClusters.State(rivals, ignored, predecessor, in.getServed()),
                 in.getRetired(),
                 in.getDisplacement());
     }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.insight;
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.node.host.HostFeature;
 import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.recovery.KeptData;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,8 +17,11 @@ import java.util.stream.Stream;
  *
  * @param clockMillis the time of day at which it answered, since 1970
  * @param missing the optional features that its operating system lacks
+ * @param kept the data that recoveries have moved aside
+ * @param staleRootPassword whether its file with the password of root differs from the password that the cluster stores
  */
-public record HostReport(long clockMillis, List<HostFeature.Missing> missing) {
+public record HostReport(
+        long clockMillis, List<HostFeature.Missing> missing, List<KeptData> kept, boolean staleRootPassword) {
     /** Clocks that NTP sets differ by far less. */
     static final long TOLERATED_SKEW_MILLIS = 1000;
 
@@ -38,9 +42,25 @@ public record HostReport(long clockMillis, List<HostFeature.Missing> missing) {
         }
     }
 
-    /** One notice for each clock that differs from that of most members, and one for each missing feature. */
+    /** One notice for each clock that differs from that of most members, one for each missing feature, and those about files. */
     static Stream<Alarm> notices(List<Received> reports) {
-        return Stream.concat(ofClocks(reports), ofFeatures(reports));
+        return Stream.of(RecoveryNotices.of(reports), ofRootPasswords(reports), ofClocks(reports), ofFeatures(reports))
+                .flatMap(notices -> notices);
+    }
+
+    private static Stream<Alarm> ofRootPasswords(List<Received> reports) {
+        List<String> stale = reports.stream()
+                .filter(each -> each.report().staleRootPassword())
+                .map(Received::member)
+                .toList();
+        return stale.isEmpty()
+                ? Stream.empty()
+                : Stream.of(Alarm.warning(
+                        "root_password_differs",
+                        "On %s, the file with the password of root differs from the password that the cluster accepts."
+                                .formatted(String.join(", ", stale)),
+                        "Put the right password into the file of each member. A member applies its file when the file"
+                                + " changes, and at each start, so an old file brings an old password back."));
     }
 
     /** A slow answer cannot cause a notice, because only the gap between two ranges counts. */

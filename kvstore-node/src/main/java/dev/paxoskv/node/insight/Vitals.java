@@ -7,6 +7,7 @@ import dev.paxoskv.node.host.HostFeature;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Placement;
+import dev.paxoskv.node.recovery.KeptData;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import java.util.List;
@@ -51,6 +52,8 @@ public final class Vitals {
     private volatile @Nullable LongFunction<MemberStatus.Shares> shares;
 
     private volatile Supplier<List<HostFeature.Missing>> missing = List::of;
+    private volatile List<KeptData> kept = List.of();
+    private volatile boolean staleRootPassword;
     private volatile Placed placement = Placed.NOWHERE;
 
     private record Campaign(long round, String reason, long time) {}
@@ -114,9 +117,19 @@ public final class Vitals {
         missing = source;
     }
 
+    /** Sets the data that recoveries have moved aside. */
+    public void keeps(List<KeptData> data) {
+        kept = data;
+    }
+
+    /** Sets whether the file with the password of root differs from the stored password. */
+    public void staleRootPassword(boolean isStale) {
+        staleRootPassword = isStale;
+    }
+
     /** Returns the report on the machine, at this time of day. */
     public HostReport host(long clockMillis) {
-        return new HostReport(clockMillis, missing.get());
+        return new HostReport(clockMillis, missing.get(), kept, staleRootPassword);
     }
 
     /** Sets this part of the report. */

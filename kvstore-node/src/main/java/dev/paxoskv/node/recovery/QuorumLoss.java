@@ -173,7 +173,21 @@ public final class QuorumLoss implements AutoCloseable {
         }
         // a copy must not start to accept writes beside its etcd
         Created founded = Replacement.build(held, engine, founder, cluster, bump, true, this::moveTo);
-        return new Recovery(founded, survivor, held.replace());
+        Optional<Path> kept = held.replace();
+        kept.ifPresent(this::describe);
+        return new Recovery(founded, survivor, kept);
+    }
+
+    private void describe(Path kept) {
+        boolean isIncomplete = survivor.lastSlot() > survivor.goesOnTo()
+                || survivor.wasRemoved()
+                || SavedStanding.isRolledBack(kept, survivor.member());
+        new KeptData(
+                        kept.toString(),
+                        survivor.genesis().cluster().toString(),
+                        survivor.goesOnTo(),
+                        isIncomplete ? KeptData.Role.INCOMPLETE_SURVIVOR : KeptData.Role.SURVIVOR)
+                .save();
     }
 
     /** Passes on the old state and closes it, because the heap may only have space for one index of all keys. */

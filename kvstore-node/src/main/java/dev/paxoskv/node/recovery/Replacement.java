@@ -75,7 +75,7 @@ final class Replacement {
                 founded = content.fill(foundation);
             }
             if (founder.replaces() != null) {
-                SavedStanding.replaces(building, founded.member(), founder.replaces());
+                SavedStanding.replaces(building, founded, founder.replaces());
             }
             built = true;
             return founded;

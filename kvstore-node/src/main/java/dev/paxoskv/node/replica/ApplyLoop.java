@@ -380,7 +380,7 @@ final class ApplyLoop implements Worker.Task {
     private void requireRepair(long slot) {
         if (!storage.log().isDamaged(slot)) {
             throw new StorageException("log entry " + slot + " is committed, but missing in the log of this node."
-                    + " The data directory is damaged: replace the member");
+                    + " The data directory is damaged: replace the member, or restore a backup if it is the only one");
         }
         core.report(new Input.Damaged(slot));
     }

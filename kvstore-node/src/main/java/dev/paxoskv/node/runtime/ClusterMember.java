@@ -168,7 +168,7 @@ final class ClusterMember implements RenewalBackup {
         if (isReady) {
             known.report(now -> now.others().serves());
         }
-        return formed.running(isReady, known.get(now -> now.others().replaced()).orElse(null));
+        return formed.running(isReady, known.get(now -> now.others().declared()).orElse(null));
     }
 
     private CompletableFuture<Introduction> identify(FormationRunner runner, String address) {
@@ -355,7 +355,6 @@ final class ClusterMember implements RenewalBackup {
         history = keeper;
         SharedStanding kept = keeper.start();
         kept.report(now -> now.configured(List.of(membership.latest())));
-        kept.follow(verdict -> rejoin.advise(membership.genesis().cluster(), verdict));
         standing = kept;
         return kept;
     }

@@ -9,11 +9,9 @@ import dev.paxoskv.node.paxos.formation.Invitation;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Member;
-import dev.paxoskv.node.paxos.standing.Advice;
-import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Standing;
-import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.recovery.AcceptedInvitation;
+import dev.paxoskv.node.recovery.KeptData;
 import dev.paxoskv.node.recovery.SavedStanding;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngine;
@@ -44,7 +42,6 @@ final class Rejoin {
     private final PeerIdentify identify;
     private final StorageEngine engine;
     private final AcceptedInvitation accepted;
-    private final AtomicBoolean advised = new AtomicBoolean();
     private final AtomicBoolean ending = new AtomicBoolean();
 
     Rejoin(NodeConfig config, PeerIdentify identify) {
@@ -85,8 +82,10 @@ final class Rejoin {
         }
         ClusterId replaced = opened.genesis().orElseThrow().cluster();
         long committed = opened.recovered().chosenUpTo();
+        long last = Math.max(committed, opened.log().lastSlot());
         opened.close();
         Path kept = accept(invitation.get());
+        new KeptData(kept.toString(), replaced.toString(), last, KeptData.Role.INVITED).save();
         LOG.warnf(
                 "%s joins the recovered cluster at %s. Its data of cluster %s, committed up to log index %d, is kept in %s",
                 config.name(), invitation.get().address(), replaced, committed, kept);
@@ -145,14 +144,6 @@ final class Rejoin {
             stop.accept(
                     "the recovered cluster at " + address + " has kept a place for this node. Start it again with the"
                             + " same options: it then sets its data aside, and joins");
-        }
-    }
-
-    /** Logs the command for a recovery, once, if this member is rolled back. */
-    void advise(ClusterId cluster, Verdict verdict) {
-        if (verdict.isOutFor(Exclusion.Cause.ROLLED_BACK) && !isManaged() && !advised.getAndSet(true)) {
-            LOG.warn(Advice.recovery(
-                    cluster, config.dataDirectory().toAbsolutePath().toString()));
         }
     }
 

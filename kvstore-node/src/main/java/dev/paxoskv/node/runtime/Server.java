@@ -3,12 +3,14 @@ package dev.paxoskv.node.runtime;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.config.Binds;
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.ServiceManager;
 import dev.paxoskv.node.port.EtcdServer;
 import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.port.sites.KnownHosts;
+import dev.paxoskv.node.recovery.KeptData;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.TokenUses;
@@ -58,12 +60,14 @@ public final class Server {
     /** After this time, the start continues while the data is still loading. */
     private static final Duration SHORT_LOAD = Duration.ofSeconds(2);
 
+    private static final Duration KEPT_DATA_INTERVAL = Duration.ofSeconds(5);
     private static final Duration GC_INTERVAL = Duration.ofMinutes(5);
     private static final int LONGEST_CHECK_MILLIS = 200;
 
     private static volatile @Nullable Server current;
 
     private final NodeConfig config;
+    private final Vitals vitals;
     private final StartupGate service = new StartupGate();
     private final Watches watches =
             new Watches(() -> service.read(Consistency.STALE).join());
@@ -121,9 +125,10 @@ public final class Server {
                 tls,
                 audit);
         metrics.reportTo(services.overview().connect(node::ask));
-        metrics.vitals().watchSecurity(this::security);
-        HostCheck.start(metrics.vitals());
-        metrics.vitals().place(config.placement());
+        vitals = metrics.vitals();
+        vitals.watchSecurity(this::security);
+        HostCheck.start(vitals);
+        vitals.place(config.placement());
         endpoint.serveReports(services.overview()::answer);
         watches.notifyBy(ProgressRule.of(config.progressInterval(), config.retention(), config.maxRevisions()));
         etcd = new EtcdServer(
@@ -172,6 +177,7 @@ public final class Server {
             started.services.overview().chronicle().start();
             if (!config.engine().equals("memory")) {
                 started.tokenUses.start();
+                started.reportKeptData();
                 started.services
                         .logPages()
                         .rememberArchiverIn(config.dataDirectory().resolve("archiver"));
@@ -214,11 +220,21 @@ public final class Server {
         }
     }
 
+    /** A recovery needs a stopped node, so such data can only disappear while this one runs. */
+    private void reportKeptData() {
+        List<KeptData> kept = KeptData.in(config.dataDirectory());
+        vitals.keeps(kept);
+        if (!kept.isEmpty()) {
+            housekeeping.every(
+                    "kept data", KEPT_DATA_INTERVAL, () -> vitals.keeps(KeptData.in(config.dataDirectory())));
+        }
+    }
+
     private void applyRootPassword() {
         Path file = config.tokens().rootPasswordFile();
         if (file != null) {
             service.awaitLogins();
-            new RootPassword(service, file).start(rootPassword);
+            new RootPassword(service, file, vitals::staleRootPassword).start(rootPassword);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.snapshot;
 
 import dev.paxoskv.node.statemachine.store.Version;
+import java.util.function.Consumer;
 
 /**
  * Receives the content of a {@link SnapshotReader}, in the order of the snapshot. The data must not be used before the
@@ -22,4 +23,31 @@ public interface SnapshotSink {
 
     /** The next part of the authors of revisions. A snapshot may have none. */
     default void authors(byte[] part) {}
+
+    /** Returns a sink that shows the header to a check, which may throw, and then passes everything to this one. */
+    default SnapshotSink after(Consumer<SnapshotHeader> check) {
+        SnapshotSink next = this;
+        return new SnapshotSink() {
+            @Override
+            public void begin(SnapshotHeader header) {
+                check.accept(header);
+                next.begin(header);
+            }
+
+            @Override
+            public void version(byte[] key, Version version) {
+                next.version(key, version);
+            }
+
+            @Override
+            public void sessions(byte[] part) {
+                next.sessions(part);
+            }
+
+            @Override
+            public void authors(byte[] part) {
+                next.authors(part);
+            }
+        };
+    }
 }

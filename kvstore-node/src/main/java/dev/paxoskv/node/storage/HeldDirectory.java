@@ -11,6 +11,13 @@ import java.util.Optional;
  * <p>Everything stays inside the directory, which may be a separate volume. Used by one thread.
  */
 public interface HeldDirectory extends AutoCloseable {
+    /** Replaced data is moved to a directory with this name and a number. */
+    String RETIRED = "before-recovery-";
+
+    /** Whether an entry of a data directory has replaced data. */
+    static boolean isRetired(String name) {
+        return name.matches(RETIRED + "[1-9][0-9]{0,17}");
+    }
 
     /** The content of a directory. */
     enum Content {

@@ -47,11 +47,11 @@ sealed interface Admission {
                     ConnectReply.Reason.REASON_OTHER_MEMBER,
                     "the caller expects member " + to + " at this address, but it belongs to " + self.name()
                             + ", member " + self.member()
-                            + ". Check the address and the data directory of this node. If the node"
-                            + " was replaced, remove the old member and add the new one");
+                            + ". The expected member may be down, or its address may lead to another node."
+                            + " Check that it runs at its listed address");
         }
         if (book.removed().contains(from)) {
-            return new Denied(ConnectReply.Reason.REASON_REMOVED_MEMBER, Advice.removed(from));
+            return new Denied(ConnectReply.Reason.REASON_REMOVED_MEMBER, Advice.factOfRemoval(from));
         }
         if (book.peer(from).isEmpty() && !roomForGuests) {
             return new Denied(

@@ -95,7 +95,7 @@ final class PeerIdentities {
         }
         if (hello.getInstance().getRolledBack()) {
             listener.rejected(Cause.ROLLED_BACK);
-            return Optional.of(new Denied(Reason.REASON_ROLLED_BACK, Advice.rolledBack(from)));
+            return Optional.of(new Denied(Reason.REASON_ROLLED_BACK, Advice.factOfRollback(from)));
         }
         return standing.separationFrom(from);
     }
@@ -115,13 +115,16 @@ final class PeerIdentities {
             return new Denied(Reason.REASON_VERIFYING, self.name() + " is checking that the caller runs at " + listed);
         }
         listener.rejected(Cause.OTHER_ADDRESS);
+        String advice = locations.isOccupied(claim.member(), claim.process())
+                ? "The member itself still answers there, so stop the other node, which runs on a copy of its data directory"
+                : "If it runs on a copy of the member's data directory, stop it. If the member has moved, run 'paxoskv"
+                        + " member update " + claim.member() + " --peer HOST:PORT'";
         return new Denied(
                 Reason.REASON_OTHER_ADDRESS,
                 "member " + claim.member() + " has the peer address " + listed + ", but the node that calls from "
                         + (origin == null ? "an unknown host" : origin.getHostAddress()) + " with the address \""
                         + claim.address()
-                        + "\" does not answer there. If it runs on a copy of the member's data directory, stop it. If the"
-                        + " member has moved, run 'paxoskv member update " + claim.member() + " --peer HOST:PORT'");
+                        + "\" does not answer there. " + advice);
     }
 
     /**

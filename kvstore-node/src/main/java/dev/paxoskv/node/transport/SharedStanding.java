@@ -86,7 +86,8 @@ public final class SharedStanding {
     /** Returns why this node exchanges no messages with a member; empty if it does. */
     Optional<Admission.Denied> separationFrom(MemberId member) {
         if (rolledBack) {
-            return Optional.of(new Admission.Denied(ConnectReply.Reason.REASON_ROLLED_BACK, Advice.rolledBack(self)));
+            return Optional.of(
+                    new Admission.Denied(ConnectReply.Reason.REASON_ROLLED_BACK, Advice.factOfRollback(self)));
         }
         if (replaced) {
             return Optional.of(new Admission.Denied(ConnectReply.Reason.REASON_NOT_READY, Advice.withholdsVotes(self)));
@@ -95,7 +96,7 @@ public final class SharedStanding {
         if (ofMajority.isPresent()) {
             return Optional.of(new Admission.Denied(
                     ConnectReply.Reason.REASON_DIVERGED,
-                    Advice.wrongContent(self, ofMajority.get().revision())));
+                    Advice.factOfWrongContent(self, ofMajority.get().revision())));
         }
         return verdict.differing().contains(member)
                 ? Optional.of(new Admission.Denied(

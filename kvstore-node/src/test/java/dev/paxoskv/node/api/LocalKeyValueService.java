@@ -54,11 +54,10 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     public static final MemberId MEMBER = new MemberId(0x00c0ffee00000001L);
     public static final ClusterId CLUSTER = new ClusterId(0xfeed000000000002L);
 
-    private static final Member ONLY =
-            new Member(MEMBER, "node-1", Member.Role.VOTER, "127.0.0.1:3000", "127.0.0.1:4000", "127.0.0.1:5000");
     private static final long SESSION = 7;
     private static final long ROUND = 3;
 
+    private volatile Member only = memberAt("127.0.0.1:3000");
     private volatile Runnable beforeReads = () -> {};
     private volatile @Nullable CompletableFuture<?> hold;
     private volatile @Nullable Exclusion exclusion;
@@ -332,15 +331,15 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
                         state,
                         "",
                         MEMBER,
-                        ONLY.name(),
-                        Optional.of(new Genesis(CLUSTER, 1, new Configuration(1, List.of(ONLY)))),
+                        only.name(),
+                        Optional.of(new Genesis(CLUSTER, 1, new Configuration(1, List.of(only)))),
                         led ? Effect.Role.LEADER : Effect.Role.FOLLOWER,
                         leader,
                         new Ballot(ROUND, MEMBER),
                         slot,
                         slot,
                         machine.view().revision(),
-                        List.of(ONLY),
+                        List.of(only),
                         state != NodeStatus.State.STARTING,
                         0,
                         0,
@@ -369,6 +368,15 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     /** The slot of the last {@link #keepLog}; 0 for none. */
     public synchronized long keptSlot() {
         return keptSlot;
+    }
+
+    /** Gives the only member another peer address. */
+    public void listAt(String peerAddress) {
+        only = memberAt(peerAddress);
+    }
+
+    private static Member memberAt(String peerAddress) {
+        return new Member(MEMBER, "node-1", Member.Role.VOTER, peerAddress, "127.0.0.1:4000", "127.0.0.1:5000");
     }
 
     /** Returns a genesis whose snapshots can have the newest format. */

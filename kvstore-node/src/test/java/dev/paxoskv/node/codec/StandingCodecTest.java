@@ -22,12 +22,16 @@ class StandingCodecTest {
     void allEvidenceSurvivesButOnlyForItsMember() throws IOException {
         MemberId self = new MemberId(-1);
         MemberId other = new MemberId(-2);
-        OtherClusters.Rival rival = new OtherClusters.Rival(new ClusterId(-3), List.of("h:1"), "why", true);
+        OtherClusters.Rival rival = new OtherClusters.Rival(new ClusterId(-3), List.of("h:1"), "why", true, true);
         Standing.State state = new Standing.State(
                 new JournalHistory.State(new TreeMap<>(Map.of(4L, 5L)), List.of(new JournalMark(other, 6, 7)), true),
                 new Comparison.State(List.of(new Digest(8, -9, true)), 3, new TreeMap<>(Map.of(other, 8L))),
                 new ContentComparison.State(List.of(other), new ContentComparison.Hash(12, -13)),
-                new OtherClusters.State(List.of(rival), List.of(new ClusterId(10)), new ClusterId(11), true),
+                new OtherClusters.State(
+                        List.of(rival),
+                        List.of(new ClusterId(10)),
+                        new OtherClusters.Predecessor(new ClusterId(11), List.of("h:2")),
+                        true),
                 true,
                 "elsewhere");
         byte[] saved = StandingCodec.encode(self, state);

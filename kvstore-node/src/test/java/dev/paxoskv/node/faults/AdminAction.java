@@ -30,13 +30,15 @@ enum AdminAction {
     ROLL_BACK_FOUNDER(Kind.SPLIT),
     /** Restores a snapshot on one member. */
     RESTORE_ONE(Kind.SPLIT),
+    /** The same with {@code --replaces}, while the others run. */
+    RESTORE_OVER_MAJORITY(Kind.SPLIT),
     /** Restores a snapshot on each member. */
     RESTORE_EACH(Kind.DISASTER),
     /** Lets a rolled-back member form a quorum with members that missed the same writes, before the others return. */
     FORK(Kind.DISASTER),
     /** Recovers one member, and then starts the others on their old directories. */
     RECOVER(Kind.DISASTER),
-    /** Restores a snapshot on one member with {@code --replaces}, while the others run. */
+    /** Restores a snapshot on one member with {@code --replaces}, and then starts the others on their old directories. */
     REPLACE(Kind.DISASTER),
     /** Starts all members on copies of their directories from different moments, the newest one first. */
     ROLL_BACK_ALL(Kind.DISASTER);
@@ -61,7 +63,7 @@ enum AdminAction {
 
     /** A restore beside members without a quorum replaces their cluster. */
     Kind kind(boolean othersHaveQuorum) {
-        return this == RESTORE_ONE && !othersHaveQuorum ? Kind.DISASTER : kind;
+        return (this == RESTORE_ONE || this == RESTORE_OVER_MAJORITY) && !othersHaveQuorum ? Kind.DISASTER : kind;
     }
 
     /** Whether this mistake can be made before the previous one is repaired. */

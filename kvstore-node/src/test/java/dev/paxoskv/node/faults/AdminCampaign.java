@@ -66,7 +66,24 @@ final class AdminCampaign {
         if (random.nextInt(3) == 0 && !now.out().isEmpty()) {
             now = tryARestart(now.out().getFirst().machine());
         }
-        inspector.checkHealthy(repair.complete(now), size);
+        Said advising = now.hasQuorum()
+                ? now.out().stream()
+                        .filter(node -> !AdvisedCommand.in(node.detail()).isEmpty())
+                        .findFirst()
+                        .orElse(null)
+                : null;
+        if (advising != null) {
+            now = obey(advising, advising.machine(), false);
+        }
+        now = repair.complete(now);
+        if (advising != null) {
+            Machine wrong = now.endpoints().stream()
+                    .filter(each -> !each.equals(advising.machine()))
+                    .findFirst()
+                    .orElseThrow();
+            now = repair.complete(obey(advising, wrong, true));
+        }
+        inspector.checkHealthy(now, size);
         blameless.forEach((machine, load) -> assertThat(load.exclusions())
                 .as("exclusions of %s without a cause", machine)
                 .isEmpty());
@@ -96,6 +113,21 @@ final class AdminCampaign {
             case SPLIT -> node.equals(target.load().node());
             case DISASTER -> true;
         });
+        return now;
+    }
+
+    /** Runs the commands of a node's advice on a machine, while a quorum serves. That must cost the others nothing. */
+    private Situation obey(Said advising, Machine machine, boolean withCertificates) {
+        site.note("  obey the advice of " + advising.machine() + " on " + machine);
+        blameless.remove(machine);
+        List<Machine> others = inspector.inspect().endpoints().stream()
+                .filter(each -> !each.equals(machine))
+                .toList();
+        machine.kill();
+        others.forEach(Machine::write);
+        machine.obey(AdvisedCommand.in(advising.detail()), withCertificates);
+        Situation now = inspector.inspect();
+        assertThat(now.endpoints()).as("the members that still serve").containsAll(others);
         return now;
     }
 

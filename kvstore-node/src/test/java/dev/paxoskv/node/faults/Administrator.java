@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,12 +42,10 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
             case RESTORE_ONE -> () -> restart(target, () -> target.restore(snapshot(target)));
             case RESTORE_EACH -> () -> restoreEach(snapshot(target));
             case FORK -> () -> fork(target, others);
-            case RECOVER -> () -> recover(target, others);
+            case RESTORE_OVER_MAJORITY -> () -> restart(target, () -> restoreOver(target, target::tryToRestore));
+            case RECOVER -> () -> replace(target, others, target::recover);
             case REPLACE ->
-                () -> restart(
-                        target,
-                        () -> target.restore(
-                                snapshot(target), Situation.Said.by(target).cluster()));
+                () -> restoreOver(target, (file, id) -> replace(target, others, () -> target.restore(file, id)));
             case ROLL_BACK_ALL -> () -> rollBackAll(target, others);
         };
         procedure.run();
@@ -164,10 +163,15 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
         witnesses.forEach(Machine::start);
     }
 
-    private void recover(Machine target, List<Machine> others) {
+    private void restoreOver(Machine target, BiConsumer<Path, String> restore) {
+        restore.accept(snapshot(target), Situation.Said.by(target).cluster());
+    }
+
+    private void replace(Machine target, List<Machine> others, Runnable foundCluster) {
         site.machines().forEach(Machine::kill);
-        target.recover();
+        foundCluster.run();
         target.start();
+        target.write();
         others.forEach(Machine::start);
     }
 

@@ -163,8 +163,30 @@ final class Machine {
 
     void restore(Path snapshot, String replaced) {
         wipe();
-        Site.offline(withAddresses(
-                "snapshot", "restore", snapshot.toString(), "--data-dir=" + data, "--replaces=" + replaced));
+        Site.offline(restoring(snapshot, replaced));
+    }
+
+    /** The same, but the command may refuse, which leaves the directory without data. */
+    void tryToRestore(Path snapshot, String replaced) {
+        wipe();
+        site.attemptOffline(false, restoring(snapshot, replaced));
+    }
+
+    private String[] restoring(Path snapshot, String replaced) {
+        return withAddresses(
+                "snapshot", "restore", snapshot.toString(), "--data-dir=" + data, "--replaces=" + replaced);
+    }
+
+    /** Runs advised commands on the directory of the node, and starts it again. */
+    void obey(List<AdvisedCommand> commands, boolean withCertificates) {
+        kill();
+        for (AdvisedCommand command : commands) {
+            // without certificates, nothing could tell a readmission that the other cluster serves
+            site.attemptOffline(
+                    withCertificates || !command.isRecovery(),
+                    command.completed(data, inspect().path("cluster_id").asText()));
+        }
+        restart();
     }
 
     /** What a recovery of the stopped node would continue from. */

@@ -63,11 +63,7 @@ final class Site implements AutoCloseable {
 
     Member startNode(NodePorts ports, List<String> arguments, Path log) {
         List<String> all = new ArrayList<>(arguments);
-        if (tls) {
-            TestCertificates node = TestCertificates.NODE;
-            all.addAll(List.of(
-                    "--tls-cert=" + node.certificate(), "--tls-key=" + node.key(), "--tls-ca=" + node.authority()));
-        }
+        all.addAll(certificatesOfNodes());
         return new Member(
                 0,
                 ports,
@@ -76,6 +72,27 @@ final class Site implements AutoCloseable {
                 tls
                         ? new GrpcClient(ports, CLIENT_TIMEOUT, TestCertificates.ROOT.client()::secure)
                         : new GrpcClient(ports, CLIENT_TIMEOUT));
+    }
+
+    private List<String> certificatesOfNodes() {
+        TestCertificates node = TestCertificates.NODE;
+        return tls
+                ? List.of("--tls-cert=" + node.certificate(), "--tls-key=" + node.key(), "--tls-ca=" + node.authority())
+                : List.of();
+    }
+
+    /** Runs a command on a data directory. It may refuse, but must not fail halfway. */
+    void attemptOffline(boolean withCertificates, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(withCertificates ? certificatesOfNodes() : List.of());
+        CommandLineRun run = CommandLineRun.of(all.toArray(String[]::new));
+        note("  paxoskv " + String.join(" ", arguments) + ": exit code " + run.exitCode() + " "
+                + run.errors().strip());
+        assertThat(run.exitCode() == ExitCode.OK
+                        || run.errors().contains("Nothing was changed")
+                        || run.errors().contains("still out"))
+                .as(run::errors)
+                .isTrue();
     }
 
     /** Runs a command with these endpoints. */

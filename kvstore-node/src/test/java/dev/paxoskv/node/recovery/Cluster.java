@@ -43,7 +43,7 @@ final class Cluster implements AutoCloseable {
     }
 
     private static Member member(MemberId id, String name) {
-        return new Member(id, name, Member.Role.VOTER, name + ":1", name + ":2", name + ":3");
+        return new Member(id, name, Member.Role.VOTER, name + ".invalid:1", name + ":2", name + ":3");
     }
 
     NodeStorage storage() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("ci")
 class FencedDataTest {
-    private static final FirstMember FOUNDER = new FirstMember("a", "a:1", "a:2", "a:3");
+    private static final FirstMember FOUNDER = new FirstMember("a", "a.invalid:1", "a:2", "a:3");
     private static final ClusterId RESTORED = new ClusterId(1);
     private static final Put PUT = Put.of(Cluster.key(1), Cluster.value(1));
 

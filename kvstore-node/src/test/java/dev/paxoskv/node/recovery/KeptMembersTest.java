@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code recover --keep-members} does to the directories of the survivor and of an invited member. */
 @Tag("ci")
 class KeptMembersTest {
-    private static final Invitation INVITATION = new Invitation(Cluster.ID, "b:1");
+    private static final Invitation INVITATION = new Invitation(Cluster.ID, "b.invalid:1");
 
     @TempDir
     private Path directory;
@@ -35,21 +35,22 @@ class KeptMembersTest {
     void fill() {
         try (Cluster cluster = new Cluster(directory)) {
             Configuration first = cluster.storage().genesis().orElseThrow().configuration();
-            Member learner = new Member(new MemberId(4), "d", Member.Role.LEARNER, "d:1", "d:2", "d:3");
+            Member learner = new Member(new MemberId(4), "d", Member.Role.LEARNER, "d.invalid:1", "d:2", "d:3");
             cluster.chosen(1, 5).chosen(6, first.after(new Change.AddLearner(learner)));
         }
     }
 
     @Test
     void reservesThePlacesOfTheOthersInTheirRolesOnce() {
-        assertThat(recover().text()).contains("b:1, c:1, d:1", "one at a time", "could still serve the old data");
+        assertThat(recover().text())
+                .contains("b.invalid:1, c.invalid:1, d.invalid:1", "one at a time", "could still serve the old data");
         Survivor founder = inspect(directory);
         assertThat(founder.configuration().voters()).containsExactly(founder.member());
         assertThat(founder.configuration().featureLevel()).isEqualTo(Member.RESERVATIONS_LEVEL);
         assertThat(founder.configuration().members())
                 .filteredOn(Member::awaitsPromotion)
                 .extracting(Member::peerAddress)
-                .containsExactlyInAnyOrder("b:1", "c:1");
+                .containsExactlyInAnyOrder("b.invalid:1", "c.invalid:1");
         assertThat(SavedStanding.replaced(directory, founder.member())).contains(Cluster.ID);
 
         assertThat(recover().errors()).contains("Nothing was changed");
@@ -57,11 +58,25 @@ class KeptMembersTest {
     }
 
     @Test
+    void describesTheDataThatItKeeps() throws IOException {
+        long last = inspect(directory).goesOnTo();
+        Path kept = directory.resolve("before-recovery-1");
+        assertThat(recover().errors()).doesNotContain("cannot check");
+        assertThat(KeptData.in(directory))
+                .containsExactly(new KeptData(kept.toString(), Cluster.ID.toString(), last, KeptData.Role.SURVIVOR));
+        assertThat(inspect(kept).goesOnTo()).isEqualTo(last);
+
+        Files.writeString(kept.resolve("recovery"), "cut off");
+        assertThat(KeptData.in(directory)).extracting(KeptData::role).containsExactly(KeptData.Role.UNKNOWN);
+    }
+
+    @Test
     void rejectsACopy() {
         assertThat(recover("--replaces=none").exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(recover("--replaces=" + Cluster.ID, "--peer=copy:1").exitCode())
+        assertThat(recover("--replaces=" + Cluster.ID, "--peer=copy.invalid:1").exitCode())
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(recover("--replaces=" + Cluster.ID, "--peer=a:1").exitCode()).isZero();
+        assertThat(recover("--replaces=" + Cluster.ID, "--peer=a.invalid:1").exitCode())
+                .isZero();
     }
 
     @Test
@@ -72,6 +87,9 @@ class KeptMembersTest {
         new HistoryFile(directory).write(StandingCodec.encode(member, standing.state()));
         assertThat(recover().errors()).contains("was rolled back", "Nothing was changed");
         assertThat(recover("--allow-rolled-back").exitCode()).isZero();
+        assertThat(KeptData.in(directory))
+                .extracting(KeptData::role)
+                .containsExactly(KeptData.Role.INCOMPLETE_SURVIVOR);
     }
 
     @Test

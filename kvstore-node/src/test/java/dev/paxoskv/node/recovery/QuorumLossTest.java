@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class QuorumLossTest {
     private static final ClusterId NEW = new ClusterId(0xdef);
-    private static final FirstMember FOUNDER = new FirstMember("a", "a:1", "a:2", "a:3");
+    private static final FirstMember FOUNDER = new FirstMember("a", "a.invalid:1", "a:2", "a:3");
 
     @TempDir
     private Path directory;

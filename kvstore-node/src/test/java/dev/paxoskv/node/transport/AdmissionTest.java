@@ -38,7 +38,11 @@ class AdmissionTest {
     @Test
     void deniesOthersAndSaysWhatToDo() {
         denied(hello().setClusterId(8).build(), BOOK, Reason.REASON_OTHER_CLUSTER, "data directory");
-        denied(hello().setToMember(5).build(), BOOK, Reason.REASON_OTHER_MEMBER, "remove the old member");
+        denied(
+                hello().setToMember(5).build(),
+                BOOK,
+                Reason.REASON_OTHER_MEMBER,
+                "Check that it runs at its listed address");
         denied(hello().setFromMember(5).build(), BOOK, Reason.REASON_UNKNOWN_MEMBER, "add any other member first");
         denied(
                 hello().setVersionMin(Envelope.PROTOCOL_VERSION + 1)

@@ -63,7 +63,7 @@ final class Recovering {
                     + ", but the resource has " + known + " at " + now.memory().epoch());
         }
         return evidenceOfQuorum(now)
-                .<Action>map(evidence -> reject(evidence))
+                .<Action>map(Recovering::unnecessary)
                 .orElseGet(() -> now.pods().stream().anyMatch(PodView::silent)
                         ? unreachableNodes(now)
                         : new RecordRecovery(asked.clusterId()));
@@ -71,6 +71,12 @@ final class Recovering {
 
     static Action reject(String text) {
         return new ClearRecovery(false, text);
+    }
+
+    /** Rejects the request of a cluster that has lost nothing, and names the way that keeps all writes. */
+    static Action unnecessary(String evidence) {
+        return reject(evidence + ". To replace a single member without losing a write, set the annotation"
+                + " paxoskv.dev/replace to its id");
     }
 
     private static Optional<String> evidenceOfQuorum(ClusterState now) {
@@ -109,7 +115,7 @@ final class Recovering {
             }
             Optional<String> evidence = evidenceOfQuorum(now);
             if (evidence.isPresent()) {
-                return reject(evidence.get());
+                return unnecessary(evidence.get());
             }
         }
         Optional<Action> stop = Lifecycle.stopPods(now);

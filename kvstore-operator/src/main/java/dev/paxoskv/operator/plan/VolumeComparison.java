@@ -46,7 +46,7 @@ final class VolumeComparison {
                 .filter(volume -> exclusion(volume.ordinal(), volume.content()).isEmpty())
                 .count();
         if (!intact.isEmpty() && present >= majority && !now.isCopy()) {
-            return Recovering.reject(
+            return Recovering.unnecessary(
                     "the volumes of a majority of the members are whole, so nothing is lost: " + findings());
         }
         if (readings.stream().anyMatch(job -> job.content() == null)) {

@@ -72,7 +72,7 @@ final class MembershipRules {
             return new Rejected(
                     Reason.ALREADY_MEMBER,
                     "the cluster already has a member named " + member.name()
-                            + ": remove it first, or choose another name");
+                            + ": choose another name, or remove that member first if it is lost");
         }
         if (latest.members().size() >= Configuration.MAX_MEMBERS) {
             return new Rejected(

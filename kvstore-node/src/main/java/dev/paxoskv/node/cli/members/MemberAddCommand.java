@@ -84,7 +84,8 @@ public final class MemberAddCommand extends ClientCommand {
             throw new CommandFailure(
                     ExitCode.CONFLICT,
                     "the node at " + address + " belongs to another cluster, " + node.cluster() + ", not to " + own
-                            + "; move its data aside, and start it with an empty data directory to add it to this one");
+                            + ". Check the address. Only if that cluster does not need the node, move its data aside,"
+                            + " and start it with an empty data directory to add it to this one");
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code paxoskv readmit}: ends the exclusion of a stopped node. */
@@ -21,7 +22,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Use it to keep a second cluster whose rival is gone for good. For another cause, it can lose",
-            "acknowledged writes, and members that still have the evidence exclude the node again.",
+            "acknowledged writes, and members that still have the evidence exclude the node again. It refuses",
+            "while the other cluster serves, or while the other members serve without this one.",
             "",
             "Examples:",
             "  paxoskv readmit --data-dir data",
@@ -40,6 +42,9 @@ public final class ReadmitCommand implements Callable<Integer> {
     @Option(names = "--force", description = "End the cause that the command shows without this option.")
     private boolean force;
 
+    @Mixin
+    private QuorumCheck quorum = new QuorumCheck();
+
     public ReadmitCommand(Console console) {
         this.console = console;
     }
@@ -49,7 +54,11 @@ public final class ReadmitCommand implements Callable<Integer> {
         ExistingDirectory.require(directory);
         Optional<String> reason;
         try {
-            reason = SavedStanding.readmit(directory, StorageEngines.named(StorageEngines.DEFAULT), force);
+            reason = SavedStanding.readmit(
+                    directory,
+                    StorageEngines.named(StorageEngines.DEFAULT),
+                    force,
+                    (cluster, addresses, advice) -> quorum.requireStopped(console, cluster, addresses, advice));
         } catch (StorageException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
         } catch (IOException failure) {

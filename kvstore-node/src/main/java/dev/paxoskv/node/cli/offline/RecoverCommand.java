@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.standing.Advice;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.FirstMember;
 import dev.paxoskv.node.recovery.QuorumLoss;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Option;
             "",
             "With --dry-run, only print what the directory contains. If several nodes survived, recover the one with",
             "the highest last_index. Writes that only the lost nodes had are lost, even acknowledged",
-            "ones. Stop every node of the old cluster first. They join the new one only with --keep-members.",
+            "ones. Stop every node of the old cluster first: the command refuses while one of them serves.",
+            "They join the new cluster only with --keep-members.",
             "The old data is kept in before-recovery-N in the directory. If the command is interrupted, run it again.",
             "",
             "Examples:",
@@ -84,6 +86,9 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Mixin
     private FoundingOptions founding = new FoundingOptions();
+
+    @Mixin
+    private QuorumCheck quorum = new QuorumCheck();
 
     public RecoverCommand(Console console) {
         this.console = console;
@@ -136,6 +141,8 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private FirstMember founder(Survivor survivor) {
         FirstMember founder = founding.successor(survivor);
+        quorum.beforeReplacing(
+                console, founder, survivor.configuration().members(), Advice.replacement(survivor.member()));
         if (!keepsMembers) {
             return founder;
         }

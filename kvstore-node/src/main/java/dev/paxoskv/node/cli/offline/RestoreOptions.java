@@ -6,11 +6,13 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.FirstMember;
 import dev.paxoskv.node.recovery.Restore;
 import dev.paxoskv.node.recovery.RestoreResult;
 import dev.paxoskv.node.recovery.RevisionBump;
+import dev.paxoskv.node.recovery.SnapshotOrigin;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.storage.NewVolume;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -45,6 +48,9 @@ public final class RestoreOptions {
 
     @Mixin
     private FoundingOptions founding = new FoundingOptions();
+
+    @Mixin
+    private QuorumCheck quorum = new QuorumCheck();
 
     public Path directory() {
         return directory;
@@ -88,11 +94,14 @@ public final class RestoreOptions {
         Reader restore = new Reader() {
             @Override
             public void read(Consumer<SnapshotSink> state) {
-                report(console, Restore.run(state::accept, founding.engine(), directory, only, cluster, bump));
+                SnapshotOrigin<RuntimeException> checked = sink -> state.accept(sink.after(header ->
+                        checkQuorum(console, only, header.latestConfiguration().members())));
+                report(console, Restore.run(checked, founding.engine(), directory, only, cluster, bump));
             }
 
             @Override
             public void readEtcd(EtcdSnapshot snapshot) throws IOException {
+                checkQuorum(console, only, List.of());
                 report(
                         console,
                         Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, founding.bumpOfEtcd()));
@@ -104,6 +113,7 @@ public final class RestoreOptions {
                     throw new CommandFailure(
                             ExitCode.USAGE, "--follow keeps the revisions of etcd: leave out --bump-revision");
                 }
+                checkQuorum(console, only, List.of());
                 RestoreResult restored = Restore.following(snapshot, founding.engine(), directory, only, cluster);
                 report(console, restored);
                 console.err()
@@ -118,6 +128,15 @@ public final class RestoreOptions {
         } catch (StorageException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
         }
+    }
+
+    private void checkQuorum(Console console, FirstMember founder, List<Member> members) {
+        quorum.beforeReplacing(
+                console,
+                founder,
+                members,
+                "To undo a mistake in the running cluster, use 'paxoskv revert'. To repair one member, replace it with"
+                        + " 'paxoskv member remove' and 'paxoskv member add'");
     }
 
     private boolean isUnusedAndWritable() {

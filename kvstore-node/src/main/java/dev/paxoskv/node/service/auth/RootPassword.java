@@ -15,6 +15,7 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -24,7 +25,8 @@ import org.jboss.logging.Logger;
  * Gives the user root the password in a file, and enables authentication. {@link RequiredLogin} keeps the node closed until then.
  *
  * <p>A node applies its file at its start, when the content changes, and when authentication is disabled. It does not defend the
- * password against other members, so one whose file is replaced later does not bring the old password back meanwhile.
+ * password against other members, so one whose file is replaced later does not bring the old password back meanwhile. It
+ * only reports that the stored password differs from its file.
  *
  * <p>All members do this at once. Each write runs on behalf of the login that it replaces, so only the first one ends the logins
  * of clients. One thread calls, and blocks.
@@ -44,14 +46,30 @@ public final class RootPassword {
     private final Path file;
     private final Passwords passwords;
     private final Consumer<String> warnings;
+    private final Consumer<Boolean> staleness;
     private String applied = "";
+
+    /** The stored hash with which {@link #applied} was last compared. A comparison is slow on purpose. */
+    private byte[] compared = new byte[0];
+
     private long checksSinceSuccess;
 
-    public RootPassword(ReplicatedStore node, Path file) {
-        this(node, file, new Passwords(Passwords.ITERATIONS), LOG::warn);
+    /**
+     * Creates it without checking anything.
+     *
+     * @param staleness gets whether the stored password differs from the file, whenever one of them has changed
+     */
+    public RootPassword(ReplicatedStore node, Path file, Consumer<Boolean> staleness) {
+        this(node, file, new Passwords(Passwords.ITERATIONS), LOG::warn, staleness);
     }
 
-    RootPassword(ReplicatedStore node, Path file, Passwords passwords, Consumer<String> warnings) {
+    RootPassword(
+            ReplicatedStore node,
+            Path file,
+            Passwords passwords,
+            Consumer<String> warnings,
+            Consumer<Boolean> staleness) {
+        this.staleness = staleness;
         this.node = node;
         this.file = file;
         this.passwords = passwords;
@@ -95,9 +113,11 @@ public final class RootPassword {
         try {
             String password = read(file);
             if (!password.equals(applied) || !node.auth().isEnabled()) {
-                apply(password);
+                compared = apply(password);
                 applied = password;
+                staleness.accept(false);
             }
+            compare();
             checksSinceSuccess = 0;
         } catch (IllegalArgumentException | IllegalStateException | CompletionException failure) {
             if (isStuck) {
@@ -106,18 +126,39 @@ public final class RootPassword {
         }
     }
 
-    /** Enables authentication last, so that a former password of a cluster without it never opens this node. */
-    private void apply(String password) {
+    private void compare() {
+        User root = node.auth().user(ROOT);
+        if (root == null || Arrays.equals(root.password(), compared)) {
+            return;
+        }
+        compared = root.password();
+        boolean isStale = !passwords.matches(applied, compared);
+        staleness.accept(isStale);
+        if (isStale) {
+            warnings.accept("the password of root has changed, and now differs from the one in " + file
+                    + ". Another member may have started with an old file. Put the right password into the file of"
+                    + " each member");
+        }
+    }
+
+    /**
+     * Enables authentication last, so that a former password of a cluster without it never opens this node.
+     *
+     * @return the stored hash of the password
+     */
+    private byte[] apply(String password) {
         AuthState auth = node.read(Consistency.LINEARIZABLE).join().auth();
         User root = auth.user(ROOT);
         Principal login = root == null ? Principal.ANONYMOUS : new Principal(ROOT, root.credential());
+        byte[] hash = root == null ? passwords.hash(password) : root.password();
         if (root == null) {
-            write(login, new Operation.AddUser(ROOT, passwords.hash(password)));
+            write(login, new Operation.AddUser(ROOT, hash));
         } else if (root.password().length == 0) {
             throw new IllegalStateException("root was created without a password, so it cannot get one."
                     + " Restart all nodes without the file, disable authentication, and delete that user");
         } else if (!passwords.matches(password, root.password())) {
-            write(login, new Operation.ChangePassword(ROOT, passwords.hash(password)));
+            hash = passwords.hash(password);
+            write(login, new Operation.ChangePassword(ROOT, hash));
             LOG.infof("changed the password of root to the one in %s", file);
         }
         if (!auth.isEnabled()) {
@@ -125,6 +166,7 @@ public final class RootPassword {
             write(login, new Operation.SwitchAuth(true));
             LOG.infof("enabled authentication, with the password of root in %s", file);
         }
+        return hash;
     }
 
     private void write(Principal login, Operation change) {

@@ -160,7 +160,8 @@ public final class Membership {
                     Kind.NODE_MISMATCH,
                     "the node at " + candidate.peerAddress() + " belongs to another cluster, "
                             + found.cluster().orElseThrow()
-                            + "; move its data aside, and start it with an empty data directory to add it to this one");
+                            + ". Check the address. Only if that cluster does not need the node, move its data aside,"
+                            + " and start it with an empty data directory to add it to this one");
         }
     }
 

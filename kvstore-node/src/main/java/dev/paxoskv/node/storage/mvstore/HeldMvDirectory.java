@@ -37,7 +37,6 @@ final class HeldMvDirectory implements HeldDirectory {
     static final String BUILDING = "new-data.building";
     static final String COMPLETE = "new-data.complete";
     static final String MOVING = "new-data.moving";
-    private static final String RETIRED = "before-recovery-";
     private static final String JOURNAL = "journal";
 
     private final Path directory;
@@ -163,7 +162,7 @@ final class HeldMvDirectory implements HeldDirectory {
         return attempt("inspect", () -> {
             try (Stream<Path> entries = Files.list(directory)) {
                 return entries.map(entry -> entry.getFileName().toString())
-                        .filter(name -> name.matches(RETIRED + "[1-9][0-9]{0,17}"))
+                        .filter(HeldDirectory::isRetired)
                         .mapToLong(name -> Long.parseLong(name.substring(RETIRED.length())))
                         .max()
                         .orElse(0);

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport.formation;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
@@ -30,6 +31,9 @@ import java.util.function.Supplier;
  */
 public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** Members call a missing peer at least every two seconds. */
+    private static final Duration TIME_FOR_CALLS = Duration.ofSeconds(3);
 
     /** The limit for open questions that strangers have caused. */
     private static final int MAX_INQUIRIES = 4;
@@ -63,11 +67,20 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
         invitations = listener;
     }
 
-    /** A lone member needs no other node to serve, so it first waits for the answers of those in its settings. */
+    /**
+     * A lone member needs no other node to serve, so it first waits for the answers of those in its settings, and of the
+     * cluster that it replaces.
+     */
     public void askBeforeServing() {
         if (OtherClusters.isLone(plan, self.get())) {
             askAll(_ -> {}).join();
+            if (standing.get(now -> now.others().awaitsCallsOfPredecessor())) {
+                Uninterruptibles.awaitUninterruptibly(stopped, TIME_FOR_CALLS);
+                CompletableFuture.allOf(inquiries.values().toArray(CompletableFuture[]::new))
+                        .join();
+            }
         }
+        standing.report(now -> now.others().askedPredecessor());
     }
 
     /**
@@ -97,6 +110,7 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
                 .forEach(each -> trusted.add(each.peerAddress()));
         Set<String> all = new LinkedHashSet<>(trusted);
         all.addAll(standing.get(now -> now.others().addresses()));
+        all.addAll(standing.get(now -> now.others().addressesOfPredecessor()));
         List<CompletableFuture<Void>> answers = new ArrayList<>();
         for (String address : all) {
             answers.add(question(address, (_, answer) -> {

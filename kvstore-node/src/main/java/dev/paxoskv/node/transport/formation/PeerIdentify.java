@@ -12,13 +12,19 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Asks nodes for their identity. Thread-safe. */
 public final class PeerIdentify {
-    private final PeerChannels channels;
+    private final Function<String, ManagedChannel> channels;
 
     /** Uses these connections. */
     public PeerIdentify(PeerChannels channels) {
+        this((Function<String, ManagedChannel>) channels::open);
+    }
+
+    /** Uses a function that opens a new connection to an address. */
+    PeerIdentify(Function<String, ManagedChannel> channels) {
         this.channels = channels;
     }
 
@@ -34,7 +40,7 @@ public final class PeerIdentify {
         CompletableFuture<Introduction> answer = new CompletableFuture<>();
         ManagedChannel channel;
         try {
-            channel = channels.open(address);
+            channel = channels.apply(address);
         } catch (IllegalArgumentException unusable) {
             return CompletableFuture.failedFuture(unusable);
         }

@@ -56,6 +56,7 @@ class SnapshotCommandsTest {
 
     private static byte[] snapshot() {
         LocalKeyValueService store = new LocalKeyValueService();
+        store.listAt("member.invalid:3000"); // a restore asks the members of a cluster that it replaces
         for (int i = 0; i < KEYS; i++) {
             store.write(Put.of(key(i), ("value of " + i).repeat(30).getBytes(UTF_8)))
                     .join();
@@ -327,9 +328,9 @@ class SnapshotCommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--peer=copy:3000, none",
+        "--peer=copy.invalid:3000, none",
         "--replaces=none, none",
-        "--peer=HOST:3000, 00000000000000aa",
+        "--peer=HOST.invalid:3000, 00000000000000aa",
         "--replaces=bb, 00000000000000bb"
     })
     void recoverReplacesWhatItIsToldOrItsClusterAtAMembersAddress(String option, String expected) throws IOException {
@@ -355,7 +356,7 @@ class SnapshotCommandsTest {
         CommandLineRun run = run(
                 List.of("snapshot", "restore", file.toString(), "--data-dir=" + directory.resolve("data")),
                 "--name=n",
-                "--peer=127.0.0.1:3000",
+                "--peer=member.invalid:3000",
                 "--http=host:4000",
                 "--grpc=host:5000",
                 "--replaces=" + CLUSTER);
@@ -367,7 +368,7 @@ class SnapshotCommandsTest {
     void restoreWarnsOfAReplacementThatStopsNobody() throws IOException {
         Path file = Files.write(directory.resolve("backup"), snapshot);
         CommandLineRun elsewhere = restore(file, directory.resolve("a"), "--replaces", CLUSTER);
-        assertThat(elsewhere.errors()).contains("no member at host:3000");
+        assertThat(elsewhere.errors()).contains("no member at host.invalid:3000");
         assertThat(elsewhere.text()).doesNotContain("stop serving");
         assertThat(restore(file, directory.resolve("b"), "--replaces=bb").errors())
                 .contains("does not stop");
@@ -395,7 +396,7 @@ class SnapshotCommandsTest {
 
     private static String replaced(Path data, JsonNode founded) throws IOException {
         Standing.State saved = StandingCodec.decode(member(founded), new HistoryFile(data).read());
-        return Objects.toString(saved.others().replaced(), "none");
+        return saved.others().replaced().map(Object::toString).orElse("none");
     }
 
     private static MemberId member(JsonNode founded) {
@@ -524,7 +525,7 @@ class SnapshotCommandsTest {
                         "--name",
                         "first",
                         "--peer",
-                        "host:3000",
+                        "host.invalid:3000",
                         "--http",
                         "host:4000",
                         "--grpc",

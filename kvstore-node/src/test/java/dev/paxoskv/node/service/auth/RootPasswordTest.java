@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,9 +25,30 @@ class RootPasswordTest {
     private final LocalKeyValueService store = new LocalKeyValueService();
     private final Passwords passwords = new Passwords(10);
     private final List<String> warnings = new ArrayList<>();
+    private final Map<String, Boolean> stale = new HashMap<>();
 
     @TempDir
     Path directory;
+
+    @Test
+    void aMemberReportsThatAnotherOneHasBroughtAnOldPasswordBack() throws IOException {
+        RootPassword updated = start("a", "new");
+        start("b", "new");
+        checkTenTimes(updated);
+        assertThat(stale).containsEntry("a", false);
+        assertThat(warnings).isEmpty();
+
+        RootPassword returning = start("c", "leaked");
+        checkTenTimes(updated);
+        assertThat(stale).containsEntry("a", true).containsEntry("c", false);
+        assertThat(warnings).singleElement().asString().contains("password of root", "differs");
+
+        file("c", "new");
+        returning.check();
+        updated.check();
+        assertThat(stale).doesNotContainValue(true);
+        assertThat(warnings).hasSize(1);
+    }
 
     @Test
     void otherMembersAndRestartsEndNoLogin() throws IOException {
@@ -129,7 +151,8 @@ class RootPasswordTest {
     }
 
     private RootPassword start(String name, String password) throws IOException {
-        RootPassword member = new RootPassword(store, file(name, password), passwords, warnings::add);
+        RootPassword member = new RootPassword(
+                store, file(name, password), passwords, warnings::add, isStale -> stale.put(name, isStale));
         member.check();
         return member;
     }

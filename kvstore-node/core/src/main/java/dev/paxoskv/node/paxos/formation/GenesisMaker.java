@@ -54,14 +54,14 @@ final class GenesisMaker {
     }
 
     /**
-     * A leader raises the level only while all members answer, so a founder that fails at once would keep it low. A single
-     * founder waits for nobody. It starts at the base level, which tells its cluster from a {@linkplain Genesis#isRestored
+     * Returns the newest level that all founders support. A leader raises the level only while all members answer, so a
+     * founder that fails would keep it low. A single founder waits for nobody. It starts at the base level, which tells its cluster from a {@linkplain Genesis#isRestored
      * restored} one.
      */
     private static int firstLevel(Collection<Introduction> otherFounders) {
         return otherFounders.stream()
                 .mapToInt(founder ->
-                        Math.min(founder.version(), FeatureLevel.automatic().number()))
+                        Math.min(founder.version(), FeatureLevel.newest().number()))
                 .min()
                 .orElse(Configuration.BASE_LEVEL);
     }

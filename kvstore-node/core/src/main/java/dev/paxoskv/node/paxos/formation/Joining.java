@@ -123,8 +123,9 @@ final class Joining {
 
     private String taken(ClusterId cluster, Member other) {
         return stranger(cluster) + ", because member " + other.id() + " (" + other.name() + " at " + other.peerAddress()
-                + ") has already started with another directory, which has its votes. Start the node with that"
-                + " directory. If it is lost, and unless the Kubernetes operator replaces the member, run: paxoskv member remove "
+                + ") has already started with another directory, which has its votes. "
+                + (isHere(other) ? "Start" : "If that member still runs, give this node another name. Otherwise, start")
+                + " the node with that directory. If it is lost, and unless the Kubernetes operator replaces the member, run: paxoskv member remove "
                 + other.id() + ", start this node again if it has exited, and add it as member " + self + ": "
                 + addCommand();
     }

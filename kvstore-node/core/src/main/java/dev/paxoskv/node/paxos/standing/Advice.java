@@ -9,8 +9,9 @@ import java.util.Collection;
 public final class Advice {
     private static final String REJOIN = "move its directory aside, start it with an empty data directory (with"
             + " --join, or --initial-cluster-state=existing), and add it with 'paxoskv member add'";
-    private static final String WITHOUT_QUORUM = " If the other members have no quorum, stop all members, and run"
-            + " 'paxoskv recover' on the one whose data you want to keep";
+    private static final String WITHOUT_QUORUM =
+            " Only if 'paxoskv diagnose' with the endpoints of all members finds no quorum,"
+                    + " stop them, and run 'paxoskv recover' on the one whose data you want to keep";
     private static final String READMIT =
             " To keep this node's cluster instead, stop the nodes of the other one for good,"
                     + " stop this node, and run 'paxoskv readmit --force' on its directory";
@@ -20,24 +21,36 @@ public final class Advice {
 
     private Advice() {}
 
-    /** Says why a member stays out, in the same words on both sides. */
-    public static String rolledBack(MemberId member) {
+    /** States a rollback for the logs of other members, where commands for that member would mislead. */
+    public static String factOfRollback(MemberId member) {
         return "the data directory of member " + member
-                + " was rolled back: it lacks data that the member had on disk, so it must not vote. Start the node with"
+                + " was rolled back: it lacks data that the member had on disk, so it must not vote";
+    }
+
+    /** The same for wrong keys or values. */
+    public static String factOfWrongContent(MemberId member, long revision) {
+        return "the data of member " + member + " differs from that of a majority at revision " + revision;
+    }
+
+    /** The same for a removal. */
+    public static String factOfRemoval(MemberId member) {
+        return "member " + member + " was removed from the cluster; its data is kept";
+    }
+
+    static String rolledBack(MemberId member) {
+        return factOfRollback(member) + ". Start the node with"
                 + " its newest directory. If that is lost, or the node has served on this one, " + replace(member)
-                + ". After all disks were restored from snapshots, that is the newest one: 'paxoskv recover --data-dir DIR"
-                + " --keep-members' shows its log index and the option to add, and the others then join it by themselves"
+                + ". After all disks were restored from snapshots, that is the member with the newest data, and with the"
+                + " option --keep-members the others then join it by themselves"
                 + UNDER_OPERATOR;
     }
 
-    /** Names the whole command for a cluster that rollbacks have left without a quorum. */
-    public static String recovery(ClusterId cluster, String directory) {
-        String word = directory.matches("[\\w/.-]+") ? directory : "'" + directory.replace("'", "'\\''") + "'";
-        return "if all disks were restored from snapshots and no member serves, stop the member that reports no rollback"
-                + " (of several, the one with the highest log index in 'paxoskv recover --dry-run'). Run this command on"
-                + " that one only, with its data directory, start it first, and when it serves, the others one"
-                + " at a time: paxoskv recover --data-dir "
-                + word + " --acknowledge-data-loss " + cluster + " --keep-members";
+    /** For a node at another address than its member. To remove that member would hit the original. */
+    static String filesOfCopyMissing(String file) {
+        return file
+                + " was deleted, moved or overwritten while this node ran. The other members do not find this node at"
+                + " its member's address, so stop it if it is a copy. Otherwise it may have the last copy of the data:"
+                + " before you stop it, run 'paxoskv snapshot save FILE --rescue' with this node as the endpoint";
     }
 
     static String filesMissing(MemberId member, String file) {
@@ -56,11 +69,9 @@ public final class Advice {
                 + " has stopped voting, because another cluster has taken the place of this one. Its log names that cluster";
     }
 
-    /** Explains a removal, on either side. */
+    /** Explains a removal to the removed member. */
     public static String removed(MemberId member) {
-        return "member " + member
-                + " was removed from the cluster; its data is kept. To use its machine again, stop the" + " node, "
-                + REJOIN;
+        return factOfRemoval(member) + ". To use its machine again, stop the node, " + REJOIN;
     }
 
     /** Explains a difference without taking a side. */
@@ -75,9 +86,8 @@ public final class Advice {
                 + " stays out, " + replace(member) + UNDER_OPERATOR;
     }
 
-    /** Says why a member with wrong keys or values stays out, in the same words on both sides. */
-    public static String wrongContent(MemberId member, long revision) {
-        return "the data of member " + member + " differs from that of a majority at revision " + revision
+    static String wrongContent(MemberId member, long revision) {
+        return factOfWrongContent(member, revision)
                 + ". Check the memory and the disk of its machine, and restart the node, which then reads its data again."
                 + " If it stays out, " + replace(member) + UNDER_OPERATOR;
     }
@@ -108,7 +118,7 @@ public final class Advice {
                         + " add each with 'paxoskv member add'." + READMIT
                 : found + ", which serves and expects this node. To join it, first stop this node, then run"
                         + " 'paxoskv member remove' there if it lists this node, " + REJOIN
-                        + ". To replace it, stop this node, and run 'paxoskv recover --data-dir DIR --replaces "
+                        + ". To replace it, stop its members and this node, and run 'paxoskv recover --data-dir DIR --replaces "
                         + cluster + "'." + READMIT;
     }
 
@@ -121,10 +131,37 @@ public final class Advice {
                 + READMIT;
     }
 
+    static String replacedWhileServing(String address, ClusterId cluster) {
+        return "this node belongs to a second cluster, and rejects requests: an administrator has replaced its cluster"
+                + " with cluster " + cluster + " at " + address + ". This node's cluster still had a quorum, so it may"
+                + " have acknowledged writes that the other one lacks. Its data stays in place until you choose. To give"
+                + " up these writes and join that cluster, stop this node, " + REJOIN + "." + READMIT;
+    }
+
+    static String predecessorServes(String address, ClusterId cluster) {
+        return "this node was recovered or restored to replace cluster " + cluster
+                + ", but that cluster still serves at "
+                + address + ". So this node is a second cluster, and rejects requests. To make it a member of the"
+                + " cluster that serves, first stop this node, then run 'paxoskv member remove' there if it lists this"
+                + " node, " + REJOIN + ". To replace that cluster all the same, and lose the writes that only it has,"
+                + " stop all its members and this node, and run 'paxoskv readmit --force' on this node's directory";
+    }
+
     static String leftOver(String address, ClusterId cluster) {
         return "this node belongs to a second cluster, and rejects requests: it reaches no quorum, and the restored cluster "
                 + cluster + " serves at " + address + ". To join that one, stop this node, " + REJOIN
                 + ". To keep this node's cluster instead, start a majority of its members";
+    }
+
+    /** What to do with a stopped member whose data is unusable, while its cluster serves. */
+    public static String replacement(MemberId member) {
+        return "Replace this member, which loses no write: run 'paxoskv member remove " + member + "', " + REJOIN;
+    }
+
+    /** What to do with a stopped node that gives way to a cluster that serves. */
+    public static String rivalServes() {
+        return "To keep this node's cluster, first stop all nodes of that one for good. To make this node a member of that"
+                + " one, " + REJOIN;
     }
 
     private static String replace(MemberId member) {

@@ -25,7 +25,7 @@ record Meeting(
     }
 
     Rival rival(String text, boolean isProvisional) {
-        return new Rival(cluster(), theirAddresses(), text, isProvisional);
+        return new Rival(cluster(), theirAddresses(), text, isProvisional, false);
     }
 
     /** Administrators can choose ids, so several rivals may have the same. */

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>while it is {@linkplain #isLone lone}, to a cluster that expects a member in its place.
  * </ul>
  *
+ * <p>A node that was created to replace a cluster first asks that cluster's members. If one of them serves, the quorum is not
+ * lost, so this node gives way, and never {@linkplain #declared declares} the replacement.
+ *
  * <p>A claim that may be outdated is <em>provisional</em>: each answer is judged anew, and silence ends it. A proven one lasts
  * while the other cluster exists. Not thread-safe.
  */
@@ -43,21 +46,34 @@ public final class OtherClusters {
     private final SequencedSet<Genesis> withoutClaim = new LinkedHashSet<>();
 
     private final List<ClusterId> ignored;
-    private final @Nullable ClusterId replaced;
+    private final @Nullable Predecessor predecessor;
     private boolean served;
+    private boolean declares;
     private long round;
+
+    /** The first round in which this node no longer counts as one that has just served. */
+    private long idleFromRound;
 
     /**
      * A cluster to which this node gives way.
      *
      * @param addresses where its members may still run
      * @param isProvisional whether the evidence counts only while it is repeated
+     * @param metWhileServing whether this node's cluster had a quorum when the rival replaced it
      */
-    public record Rival(ClusterId cluster, List<String> addresses, String text, boolean isProvisional) {
+    public record Rival(
+            ClusterId cluster, List<String> addresses, String text, boolean isProvisional, boolean metWhileServing) {
         Rival at(List<String> current) {
-            return new Rival(cluster, current, text, isProvisional);
+            return new Rival(cluster, current, text, isProvisional, metWhileServing);
         }
     }
+
+    /**
+     * The cluster that this one replaces.
+     *
+     * @param addresses the peer addresses of its other members, as far as the recovered or restored data lists them
+     */
+    public record Predecessor(ClusterId cluster, List<String> addresses) {}
 
     /** A rival, the round in which it was last heard, and its members that have made the claim. */
     private record Claim(Rival rival, long round, List<MemberId> witnesses) {
@@ -70,38 +86,62 @@ public final class OtherClusters {
      * What outlives a process.
      *
      * @param ignored the clusters beside which an administrator has told this node to serve
-     * @param replaced the cluster that this one replaces
      * @param served whether this node was ever ready, so that it may have writes of its own
      */
     public record State(
             List<Rival> rivals,
             List<ClusterId> ignored,
-            @Nullable ClusterId replaced,
+            @Nullable Predecessor predecessor,
             boolean served) {
+        /** The cluster that this one replaces. */
+        public Optional<ClusterId> replaced() {
+            return Optional.ofNullable(predecessor).map(Predecessor::cluster);
+        }
+
+        /** The predecessor is not ignored, so that the next start asks it again. */
         State ignoringAll() {
-            return new State(
-                    List.of(),
-                    Stream.concat(ignored.stream(), rivals.stream().map(Rival::cluster))
-                            .toList(),
-                    replaced,
-                    served);
+            Stream<ClusterId> met = rivals.stream()
+                    .map(Rival::cluster)
+                    .filter(each -> !replaced().equals(Optional.of(each)));
+            return new State(List.of(), Stream.concat(ignored.stream(), met).toList(), predecessor, served);
         }
     }
 
     OtherClusters(State saved) {
         saved.rivals().forEach(rival -> claims.add(new Claim(rival, 0, List.of())));
         ignored = saved.ignored();
-        replaced = saved.replaced();
+        predecessor = saved.predecessor();
         served = saved.served();
+        declares = served;
     }
 
     State state() {
-        return new State(claims.stream().map(Claim::rival).toList(), ignored, replaced, served);
+        return new State(claims.stream().map(Claim::rival).toList(), ignored, predecessor, served);
     }
 
-    /** The cluster that this one replaces. */
-    public Optional<ClusterId> replaced() {
-        return Optional.ofNullable(replaced);
+    /** The cluster whose members this node tells to stop serving. There is none before {@link #askedPredecessor}. */
+    public Optional<ClusterId> declared() {
+        return Optional.ofNullable(predecessor).filter(_ -> declares).map(Predecessor::cluster);
+    }
+
+    /** The addresses to ask before this node declares a replacement. */
+    public List<String> addressesOfPredecessor() {
+        return predecessor == null || declares ? List.of() : predecessor.addresses();
+    }
+
+    /** Whether the cluster to replace may have members that this node cannot ask, so that it must wait for their calls. */
+    public boolean awaitsCallsOfPredecessor() {
+        return predecessor != null && !declares && predecessor.addresses().isEmpty();
+    }
+
+    /** The questions to {@link #addressesOfPredecessor} have been answered, or have timed out. */
+    public void askedPredecessor() {
+        declares |=
+                claims.stream().noneMatch(claim -> isPredecessor(claim.rival().cluster()));
+    }
+
+    private boolean isPredecessor(ClusterId cluster) {
+        return predecessor != null && predecessor.cluster().equals(cluster);
     }
 
     /** The addresses to ask whether the other clusters still exist. */
@@ -131,6 +171,8 @@ public final class OtherClusters {
     /** This node is ready for clients. */
     public void serves() {
         served = true;
+        declares = true;
+        idleFromRound = round + ROUNDS_TO_LAPSE;
     }
 
     /** A round of questions begins, which must include all {@link #addresses}. */
@@ -163,7 +205,14 @@ public final class OtherClusters {
     }
 
     boolean isOverruled(ClusterId cluster) {
-        return cluster.equals(replaced) || ignored.contains(cluster);
+        return (declares && isPredecessor(cluster)) || ignored.contains(cluster);
+    }
+
+    /** Whether this node may have acknowledged writes after that cluster was created, so that its data must stay in place. */
+    boolean metWhileServing(ClusterId cluster) {
+        return claims.stream()
+                .map(Claim::rival)
+                .anyMatch(each -> each.cluster().equals(cluster) && each.metWhileServing());
     }
 
     private void forget(String address) {
@@ -201,10 +250,15 @@ public final class OtherClusters {
         }
     }
 
-    private static Optional<Rival> againstMember(Meeting meeting, boolean hasQuorum) {
+    private Optional<Rival> againstMember(Meeting meeting, boolean hasQuorum) {
         if (meeting.isInPlaceOfMember() && meeting.declaresReplacement()) {
-            return Optional.of(
-                    meeting.rival(Advice.replaced(meeting.address(), meeting.cluster(), meeting.invites()), false));
+            // the first member that gives way takes the quorum from the others, who hear of the replacement a moment
+            // later
+            boolean wasServing = meeting.self().serves() || round < idleFromRound;
+            String text = wasServing
+                    ? Advice.replacedWhileServing(meeting.address(), meeting.cluster())
+                    : Advice.replaced(meeting.address(), meeting.cluster(), meeting.invites());
+            return Optional.of(new Rival(meeting.cluster(), meeting.theirAddresses(), text, false, wasServing));
         }
         return !hasQuorum
                         && meeting.isInPlaceOfMember()
@@ -217,6 +271,14 @@ public final class OtherClusters {
     /** Any one node may have missed a removal, even one that serves after a pause. A majority has not. */
     private Optional<Rival> againstLone(Meeting meeting, List<MemberId> witnesses) {
         boolean serves = meeting.answer().serves();
+        if (isPredecessor(meeting.cluster())) {
+            // a proof, because a claim that lapses would replace them at their next restart
+            boolean expectsThisNode =
+                    meeting.hasMemberAtOwnAddress() || (meeting.isInOwnSettings() && meeting.hasThisNodeInSettings());
+            return serves && expectsThisNode
+                    ? Optional.of(meeting.rival(Advice.predecessorServes(meeting.address(), meeting.cluster()), false))
+                    : Optional.empty();
+        }
         boolean isProven = serves && meeting.theirs().latest().isMajority(witnesses);
         if (!meeting.own().genesis().isRestored()) {
             return meeting.memberInOwnPlace()

@@ -7,7 +7,6 @@ import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.formation.JournalHistory;
 import dev.paxoskv.node.paxos.formation.JournalMark;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
-import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -65,7 +64,7 @@ public final class Standing {
         }
 
         /** The state of a directory whose cluster was just recovered from another one. */
-        public static State replacing(@Nullable ClusterId lost) {
+        public static State replacing(OtherClusters.@Nullable Predecessor lost) {
             return new State(
                     JournalHistory.State.empty(),
                     new Comparison.State(List.of(), 0, new TreeMap<>()),
@@ -197,7 +196,8 @@ public final class Standing {
 
     /**
      * Whether an answer, after {@link #answered}, lets this node set its data aside and join the cluster that replaces its own.
-     * Never for a node that was removed, or whose process has the last copy of its files.
+     * Never for a node that was removed, that served when it met that cluster, or whose process has the last copy of its
+     * files.
      */
     public boolean isInvited(FormationPlan plan, Introduction own, String address, Introduction answer) {
         Membership theirs = answer.membership();
@@ -205,6 +205,7 @@ public final class Standing {
                 && answer.serves()
                 && verdict().isOutFor(Cause.SECOND_CLUSTER)
                 && !others.isOverruled(theirs.genesis().cluster())
+                && !others.metWhileServing(theirs.genesis().cluster())
                 && new Meeting(plan, own, Objects.requireNonNull(own.membership()), address, answer, theirs).invites();
     }
 
@@ -280,7 +281,9 @@ public final class Standing {
     private @Nullable Exclusion exclusion(List<MemberId> differing, Trust history) {
         if (missingFile != null && !retired) {
             // not final, because the end of the process would free the deleted files
-            return new Exclusion(Cause.FILES_MISSING, Advice.filesMissing(self, missingFile), false);
+            String advice =
+                    isDisplaced() ? Advice.filesOfCopyMissing(missingFile) : Advice.filesMissing(self, missingFile);
+            return new Exclusion(Cause.FILES_MISSING, advice, false);
         }
         if (retired || leaving) {
             return new Exclusion(Cause.REMOVED, Advice.removed(self), retired);
@@ -289,8 +292,7 @@ public final class Standing {
         if (rival.isPresent()) {
             return new Exclusion(Cause.SECOND_CLUSTER, rival.get(), false);
         }
-        // the only voter serves at any address, because no other member could record its move
-        if (!displacement.isEmpty() && accepting.isEmpty() && !isOnlyVoter()) {
+        if (isDisplaced()) {
             return new Exclusion(Cause.OTHER_ADDRESS, displacement, false);
         }
         if (journal.isRolledBack()) {
@@ -305,6 +307,11 @@ public final class Standing {
             case UNCONFIRMED -> diverged(Advice.unconfirmed(self, differing, comparison.disputedSlot()));
             case OUTVOTED -> diverged(Advice.outvoted(self, differing, comparison.disputedSlot()));
         };
+    }
+
+    /** The only voter serves at any address, because no other member could record its move. */
+    private boolean isDisplaced() {
+        return !displacement.isEmpty() && accepting.isEmpty() && !isOnlyVoter();
     }
 
     private static Exclusion diverged(String advice) {

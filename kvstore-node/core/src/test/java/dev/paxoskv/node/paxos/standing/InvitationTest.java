@@ -18,6 +18,7 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +77,26 @@ class InvitationTest {
     }
 
     @Test
+    void aMemberOfAServingMajorityKeepsItsDataInPlace() {
+        standing.others().serves();
+        IntStream.range(1, OtherClusters.ROUNDS_TO_LAPSE)
+                .forEach(_ -> standing.others().nextRound());
+        assertThat(isInvitedBy(answer(1, RECOVERED))).isFalse();
+        assertThat(Objects.requireNonNull(standing.verdict().exclusion()).text())
+                .contains("still had a quorum", "stays in place");
+        standing = standing(standing.state());
+        assertThat(isInvitedBy(answer(1, RECOVERED))).as("after a restart").isFalse();
+    }
+
+    @Test
+    void aMemberThatHadLostItsQuorumBeforeIsInvited() {
+        standing.others().serves();
+        IntStream.range(0, OtherClusters.ROUNDS_TO_LAPSE)
+                .forEach(_ -> standing.others().nextRound());
+        assertThat(isInvitedBy(answer(1, RECOVERED))).isTrue();
+    }
+
+    @Test
     void aReadmittedNodeStays() {
         assertThat(isInvitedBy(answer(1, RECOVERED))).isTrue();
         standing = standing(standing.state().readmitted(Exclusion.Cause.SECOND_CLUSTER));
@@ -85,7 +106,8 @@ class InvitationTest {
     @Test
     void aSecondRecoveryGivesWayUntilItHasASecondVoter() {
         Membership second = recovered(2, 1, 3);
-        standing = new Standing(new MemberId(12), Standing.State.replacing(OLD), 1, 0);
+        standing = new Standing(
+                new MemberId(12), Standing.State.replacing(new OtherClusters.Predecessor(OLD, List.of())), 1, 0);
         standing.configured(List.of(second.latest()));
         standing.answered(plan(Mode.STATIC, 2), answer(2, second).running(false, OLD), "h1:1", answer(1, RECOVERED));
         assertThat(standing.verdict().isOutFor(Exclusion.Cause.SECOND_CLUSTER)).isTrue();

@@ -59,12 +59,22 @@ class StandingTest {
 
         Introduction introduction() {
             return new Introduction(member.id, plan.name(), plan.label(), plan.list(), cluster, MemberId.NONE)
-                    .running(serves, member.standing.others().replaced().orElse(null));
+                    .running(serves, member.standing.others().declared().orElse(null));
+        }
+
+        /** A node that has not yet asked the cluster that it replaces. */
+        Node recoveredFromOld() {
+            member.standing = member.start(Standing.State.replacing(
+                    new OtherClusters.Predecessor(OLD.genesis().cluster(), List.of(address(2), address(3)))));
+            return this;
         }
 
         Node replacingOld() {
-            member.standing =
-                    member.start(Standing.State.replacing(OLD.genesis().cluster()));
+            return recoveredFromOld().afterAsking();
+        }
+
+        Node afterAsking() {
+            member.standing.others().askedPredecessor();
             return this;
         }
 
@@ -244,6 +254,72 @@ class StandingTest {
         assertThat(old.ask(new Node(14, 4, grown).serving())).isPresent();
         assertThat(old.findEmpty(1)).isPresent();
         assertThat(old.findEmpty(4)).isEmpty();
+    }
+
+    @Test
+    void aRecoveredNodeReplacesNoClusterThatStillServes() {
+        Node recovered = lone(1, 2).recoveredFromOld();
+        Node old = new Node(2, 2, OLD).serving();
+        assertThat(recovered.member.standing.others().addressesOfPredecessor()).containsExactly(address(2), address(3));
+        assertThat(old.ask(recovered)).as("before the check").isEmpty();
+        assertThat(recovered.ask(old)).contains(Cause.SECOND_CLUSTER);
+        assertThat(old.ask(recovered.afterAsking())).isEmpty();
+
+        recovered.member.restart();
+        assertThat(recovered.ask(new Node(2, 2, OLD))).as("they restart later").isPresent();
+        assertThat(recovered.afterAsking().afterSilence(100)).isPresent();
+        assertThat(old.ask(recovered)).isEmpty();
+    }
+
+    @Test
+    void aRecoveredNodeReplacesAClusterWithoutQuorum() {
+        Node recovered = lone(1, 2).recoveredFromOld();
+        Node old = new Node(2, 2, OLD);
+        assertThat(recovered.ask(old)).isEmpty();
+        assertThat(old.ask(recovered.afterAsking())).contains(Cause.SECOND_CLUSTER);
+    }
+
+    @Test
+    void aRecoveredNodeWaitsForCallsOnlyIfItsDataListsNoOtherMember() {
+        Node node = lone(1, 2).recoveredFromOld();
+        assertThat(node.member.standing.others().awaitsCallsOfPredecessor()).isFalse();
+        node.member.standing = node.member.start(Standing.State.replacing(
+                new OtherClusters.Predecessor(OLD.genesis().cluster(), List.of())));
+        assertThat(node.member.standing.others().awaitsCallsOfPredecessor()).isTrue();
+        assertThat(node.afterAsking().member.standing.others().awaitsCallsOfPredecessor())
+                .isFalse();
+    }
+
+    @Test
+    void aRecoveredNodeAsksAgainAfterAReadmission() {
+        Node recovered = lone(1, 2).recoveredFromOld();
+        Node old = new Node(2, 2, OLD).serving();
+        assertThat(recovered.ask(old)).isPresent();
+        recovered.member.readmit();
+        assertThat(recovered.ask(old)).isPresent();
+        recovered.member.readmit();
+        assertThat(old.ask(recovered.afterAsking()))
+                .as("they were stopped meanwhile")
+                .isPresent();
+    }
+
+    @Test
+    void aRecoveredNodeThatHasServedDoesNotGiveWayToMembersThatReturn() {
+        Node recovered = lone(1, 2).replacingOld();
+        recovered.member.standing.others().serves();
+        recovered.member.restart();
+        assertThat(recovered.ask(new Node(2, 2, OLD).serving())).isEmpty();
+    }
+
+    @Test
+    void aCopyWithoutFilesDoesNotAdviseToRemoveItsOriginal() {
+        Standing standing = new Node(2, 2, OLD).member.standing;
+        standing.misses("journal");
+        assertThat(String.valueOf(standing.verdict().exclusion())).contains("member remove");
+        standing.displaced("elsewhere");
+        assertThat(String.valueOf(standing.verdict().exclusion()))
+                .contains("--rescue")
+                .doesNotContain("member remove");
     }
 
     @Test

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 public final class Damage {
     private static final String ADVICE = " The node does not start, because it may have lost a promise or an entry"
             + " that it had confirmed. Check the disk; then remove this member from its cluster and add it again with an"
-            + " empty data directory. If it is the only member, or no other one is intact, restore a backup with"
+            + " empty data directory. If the other members have no quorum, run 'paxoskv recover' on an intact one."
+            + " If it is the only member, or no other one is intact, restore a backup with"
             + " 'paxoskv snapshot restore' into an empty directory. Keep the damaged one until the cluster is healthy.";
 
     private Damage() {}

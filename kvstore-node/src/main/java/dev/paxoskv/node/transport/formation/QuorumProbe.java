@@ -1,0 +1,125 @@
+package dev.paxoskv.node.transport.formation;
+
+import com.google.common.base.Throwables;
+import dev.paxoskv.node.network.Sockets;
+import dev.paxoskv.node.paxos.formation.Introduction;
+import dev.paxoskv.node.paxos.formation.Introduction.Membership;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
+import dev.paxoskv.node.paxos.formation.PeerList;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.tls.ClientTls;
+import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.EventLoopGroup;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks peer ports whether a cluster serves, for commands that run without a node. A member serves only while its cluster has a
+ * quorum. Unlike the ports for clients, a peer port names its cluster without a login.
+ */
+public final class QuorumProbe {
+    /** Enough for the first TLS handshake of a process on a busy machine. Only a host that does not answer takes that long. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** It has no place in its list, so no node takes it for a founder or a new member. */
+    private static final Introduction STRANGER = new Introduction(
+            new MemberId(1),
+            "probe",
+            0,
+            new PeerList(List.of(new ListedPeer(1, ":0", ":0", ":0"))),
+            null,
+            MemberId.NONE);
+
+    private QuorumProbe() {}
+
+    /** A member that serves, and its cluster as it knows it. */
+    public record Serving(String address, Introduction member, Membership cluster) {}
+
+    /**
+     * What the addresses have answered.
+     *
+     * @param rejecting the addresses at which something listens that gives no answer, usually because it needs a certificate
+     */
+    public record Result(List<Serving> serving, Set<String> rejecting) {}
+
+    private record Question(String address, CompletableFuture<Introduction> answer) {}
+
+    /**
+     * Asks all addresses at once, in plain text and with TLS.
+     *
+     * @param tls null to use only plain text
+     */
+    public static Result ask(ClusterId cluster, Collection<String> addresses, @Nullable ClientTls tls) {
+        EventLoopGroup thread = Sockets.eventLoops(1, "probe");
+        try {
+            List<PeerIdentify> ways = new ArrayList<>(List.of(identify(thread, NettyChannelBuilder::usePlaintext)));
+            if (tls != null) {
+                ways.add(identify(thread, tls::secure));
+            }
+            List<Question> questions = addresses.stream()
+                    .distinct()
+                    .flatMap(address ->
+                            ways.stream().map(way -> new Question(address, way.ask(address, STRANGER, TIMEOUT))))
+                    .toList();
+            return collect(cluster, questions);
+        } finally {
+            var _ = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    private static PeerIdentify identify(EventLoopGroup thread, UnaryOperator<NettyChannelBuilder> security) {
+        return new PeerIdentify(address -> security.apply(NettyChannelBuilder.forTarget("dns:///" + address)
+                        .eventLoopGroup(thread)
+                        .channelType(Sockets.connection())
+                        .proxyDetector(_ -> null)
+                        .disableServiceConfigLookUp())
+                .build());
+    }
+
+    private static Result collect(ClusterId cluster, List<Question> questions) {
+        List<Serving> serving = new ArrayList<>();
+        Set<String> answering = new TreeSet<>();
+        Set<String> rejecting = new TreeSet<>();
+        for (Question question : questions) {
+            try {
+                Introduction answer = question.answer().join();
+                Membership theirs = answer.membership();
+                answering.add(question.address());
+                if (answer.serves()
+                        && theirs != null
+                        && theirs.genesis().cluster().equals(cluster)) {
+                    serving.add(new Serving(question.address(), answer, theirs));
+                }
+            } catch (CompletionException failure) {
+                if (!isUnreachable(failure)) {
+                    rejecting.add(question.address());
+                }
+            }
+        }
+        rejecting.removeAll(answering);
+        return new Result(serving, rejecting);
+    }
+
+    private static boolean isUnreachable(Throwable failure) {
+        return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED
+                || Throwables.getCausalChain(failure).stream()
+                        .anyMatch(cause -> cause instanceof ConnectException
+                                || cause instanceof NoRouteToHostException
+                                || cause instanceof UnknownHostException
+                                || cause instanceof IllegalArgumentException);
+    }
+}
