@@ -71,7 +71,7 @@ class FormationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 17, 1", "2, 17, 11", "3, 99, 11", "5, 11, 11", "5, 10, 10", "3, 1, 1"})
+    @CsvSource({"1, 17, 1", "2, 17, 17", "3, 99, 17", "3, 15, 15", "5, 11, 11", "5, 10, 10", "3, 1, 1"})
     void severalFoundersStartAtTheLevelThatAllSupport(int size, int versionOfOne, int level) {
         for (long seed : MEMBER_SEEDS) {
             FormationWorld world = new FormationWorld(seed, size);
