@@ -75,7 +75,7 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
         if (OtherClusters.isLone(plan, self.get())) {
             askAll(_ -> {}).join();
             if (standing.get(now -> now.others().awaitsCallsOfPredecessor())) {
-                Uninterruptibles.awaitUninterruptibly(stopped, TIME_FOR_CALLS);
+                var _ = Uninterruptibles.awaitUninterruptibly(stopped, TIME_FOR_CALLS);
                 CompletableFuture.allOf(inquiries.values().toArray(CompletableFuture[]::new))
                         .join();
             }
