@@ -11,9 +11,6 @@ import java.util.stream.Stream;
 final class RecoveryNotices {
     private static final String DISCARDED = "recovery_discarded_writes";
     private static final String KEPT = "recovery_kept_data";
-    private static final String HOW_TO_READ =
-            "To read an old data directory, run 'paxoskv recover' on a copy of it, with"
-                    + " new addresses and --replaces none, and start a node on the copy. This notice ends when you move %s away.";
 
     private RecoveryNotices() {}
 
@@ -26,7 +23,8 @@ final class RecoveryNotices {
 
     private static Alarm of(String member, KeptData kept, List<KeptData> all) {
         String where = kept.directory() + " on " + member;
-        String action = HOW_TO_READ.formatted(where);
+        String action = "To read an old data directory, run 'paxoskv recover' on a copy of it, with new addresses and"
+                + " --replaces none, and start a node on the copy. This notice ends when you move " + where + " away.";
         String origin = "This cluster was recovered from log index %d of cluster %s, whose data is kept in %s."
                 .formatted(kept.logIndex(), kept.cluster(), where);
         String elsewhere = " in the old data directories of the other members.";

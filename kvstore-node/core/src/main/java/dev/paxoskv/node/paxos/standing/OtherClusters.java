@@ -252,8 +252,7 @@ public final class OtherClusters {
 
     private Optional<Rival> againstMember(Meeting meeting, boolean hasQuorum) {
         if (meeting.isInPlaceOfMember() && meeting.declaresReplacement()) {
-            // the first member that gives way takes the quorum from the others, who hear of the replacement a moment
-            // later
+            // the first member that gives way takes the quorum from the others, who hear of it a moment later
             boolean wasServing = meeting.self().serves() || round < idleFromRound;
             String text = wasServing
                     ? Advice.replacedWhileServing(meeting.address(), meeting.cluster())
