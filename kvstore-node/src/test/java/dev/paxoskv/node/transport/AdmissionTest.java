@@ -59,7 +59,7 @@ class AdmissionTest {
     @Test
     void deniesRemovedMemberEvenWithKnownAddress() {
         AddressBook removed = new AddressBook(3, BOOK.peers(), Set.of(CALLER), List.of());
-        denied(hello().build(), removed, Reason.REASON_REMOVED_MEMBER, "empty data directory");
+        denied(hello().build(), removed, Reason.REASON_REMOVED_MEMBER, "its data is kept");
         denied(
                 hello().build(),
                 new AddressBook(3, Map.of(), Set.of(CALLER), List.of()),

@@ -63,7 +63,7 @@ class FormationRunnerTest {
 
     /** Version 0 is on the wire what a node before 0.4 sends. */
     @ParameterizedTest
-    @CsvSource({"17, 11", "0, 1"})
+    @CsvSource({"17, 17", "0, 1"})
     void theLevelNeedsOnlyTheFirstAnswerOfAFounder(int version, int level) throws Exception {
         PeerList list = list(3);
         List<Genesis> stored = new CopyOnWriteArrayList<>();

@@ -414,7 +414,7 @@ class SnapshotCommandsTest {
 
         List<String> inspect = List.of("recover", "--dry-run", "-ojson", "--data-dir", data.toString());
         assertThat(json(run(inspect)).required("rolled_back").asBoolean()).isTrue();
-        assertThat(run(readmit).errors()).contains("was rolled back", "--force", "paxoskv recover --data-dir");
+        assertThat(run(readmit).errors()).contains("was rolled back", "--force", "paxoskv member remove " + member);
         assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.ERROR);
         assertThat(run(readmit, "--force").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.OK);
