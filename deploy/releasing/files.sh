@@ -74,6 +74,8 @@ create_home() {
   mkdir -p "$home/bin"
   cp -R "$root/deploy/systemd" "$root/kvstore-node/target/licenses"/* "$home" ||
     fail "the license notices are missing; run the step compile"
+  cp "$root/deploy/haproxy/paxoskv-switch-haproxy" "$home/bin"
+  chmod 755 "$home/bin/paxoskv-switch-haproxy"
   copy_manual
   copy_monitoring
   name_publisher "$home"

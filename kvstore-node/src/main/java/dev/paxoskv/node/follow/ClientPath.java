@@ -16,17 +16,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Connects as the clients do, with their address, certificates and login. Each try opens a new connection, because an old one
  * would not show where a balancer sends the next.
  */
 record ClientPath(List<URI> addresses, StoreAccess access) {
+    /** A node that does not serve a client. */
+    record Refusal(Rejection cause, String text) {}
+
     /** Describes each address at which none of these clusters answers. */
     List<String> problems(Set<Long> clusters, Duration timeout) {
-        return Parallel.map(addresses.stream(), address -> problem(address, address, clusters, timeout)).stream()
+        return Parallel.map(addresses.stream(), address -> problem(address, clusters, timeout)).stream()
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private Optional<String> problem(URI address, Set<Long> clusters, Duration timeout) {
+        try {
+            return otherCluster(address, address, clusters, timeout);
+        } catch (StoreFailure failure) {
+            return Optional.of(failure.withoutAdvice());
+        }
     }
 
     /**
@@ -36,23 +48,38 @@ record ClientPath(List<URI> addresses, StoreAccess access) {
     List<String> problemsAt(List<URI> nodes, long cluster, Duration timeout, Consumer<String> warnings) {
         List<String> found = new ArrayList<>();
         for (URI name : addresses) {
-            List<String> failed = Parallel.map(
-                            nodes.stream(),
-                            node -> problem(
-                                    URI.create(name.getScheme() + "://" + node.getRawAuthority()),
-                                    name,
-                                    Set.of(cluster),
-                                    timeout))
-                    .stream()
-                    .flatMap(Optional::stream)
-                    .map(problem -> "a client of " + name + " cannot use the node " + problem)
-                    .toList();
-            failed.forEach(addresses.size() == 1 || failed.size() == nodes.size() ? found::add : warnings);
+            List<Refusal> failed = refusals(nodes, _ -> name, cluster, timeout);
+            failed.stream()
+                    .map(Refusal::text)
+                    .forEach(addresses.size() == 1 || failed.size() == nodes.size() ? found::add : warnings);
         }
         return found;
     }
 
-    private Optional<String> problem(URI address, URI name, Set<Long> clusters, Duration timeout) {
+    /** Tries each node with the scheme and the host name of the address that the function returns for it. */
+    List<Refusal> refusals(List<URI> nodes, UnaryOperator<URI> name, long cluster, Duration timeout) {
+        return Parallel.map(nodes.stream(), node -> refusal(node, name.apply(node), cluster, timeout)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Refusal> refusal(URI node, URI name, long cluster, Duration timeout) {
+        String start = "a client of " + name + " cannot use the node ";
+        try {
+            return otherCluster(withScheme(name.getScheme(), node), name, Set.of(cluster), timeout)
+                    .map(problem -> new Refusal(Rejection.OTHER, start + problem));
+        } catch (StoreFailure failure) {
+            Rejection cause = Rejection.of(failure, name, node);
+            return Optional.of(new Refusal(cause, start + failure.withoutAdvice() + ". " + cause.advice));
+        }
+    }
+
+    static URI withScheme(String scheme, URI address) {
+        return URI.create(scheme + "://" + address.getRawAuthority());
+    }
+
+    /** Logs in and reads at the address, which must have a certificate for the name. Describes an unexpected cluster there. */
+    private Optional<String> otherCluster(URI address, URI name, Set<Long> clusters, Duration timeout) {
         try (Store store = new Store(List.of(address), access, name.getRawAuthority())) {
             StoreMember member = store.members().getFirst();
             long id = member.call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance(), timeout)
@@ -63,8 +90,6 @@ record ClientPath(List<URI> addresses, StoreAccess access) {
             }
             read(member, timeout);
             return Optional.empty();
-        } catch (StoreFailure failure) {
-            return Optional.of(failure.withoutAdvice());
         }
     }
 

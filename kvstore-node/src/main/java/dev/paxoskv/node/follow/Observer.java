@@ -1,5 +1,6 @@
 package dev.paxoskv.node.follow;
 
+import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.etcd.ClusterGrpc;
 import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.EtcdSurvey;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +100,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
     }
 
     /** Tries before the pause all that it will need after the switch, and returns what would fail then. An external switch vouches for the stop. */
-    List<String> rehearse(boolean isExternal) {
+    List<String> rehearse(boolean isExternal, boolean isDryRun) {
         survey = takeSurvey();
         List<String> found = new ArrayList<>();
         presence()
@@ -120,19 +122,47 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 + Visible.line(source.members().stream()
                         .flatMap(member -> member.getClientURLsList().stream())
                         .collect(Collectors.joining(", "))));
-        found.addAll(rehearseClients());
+        found.addAll(rehearseClients(isDryRun));
         isConnected = true;
         return found;
     }
 
-    private List<String> rehearseClients() {
+    private List<String> rehearseClients(boolean isDryRun) {
         ClientPath path = clientPath();
         if (path.addresses().isEmpty()) {
-            warn("without --client-address, nothing checks that the clients can connect to this cluster");
-            return List.of();
+            return rehearseLikeSource(path, isDryRun);
         }
         path.problems(Set.of(ownId, source.clusterId()), patience)
                 .forEach(problem -> warn("--client-address does not work yet: " + problem));
+        return path.problemsAt(reachableNodes(), ownId, patience, this::warn);
+    }
+
+    /**
+     * Without the address of the clients, the scheme and the login of {@code --source} stand for theirs. That is a guess: a proxy
+     * may end TLS, or the switch may reconfigure the clients. So a failure stops only a dry run. The name that the clients use is
+     * unknown, so each node is tried under its own, which its certificate may lack.
+     */
+    private List<String> rehearseLikeSource(ClientPath path, boolean isDryRun) {
+        warn(
+                "without --client-address, nothing checks the host name that the clients use, or that the switch moves them");
+        boolean usesTls = source.store().members().stream().anyMatch(member -> Endpoints.isSecure(member.address()));
+        UnaryOperator<URI> ownName = node -> ClientPath.withScheme(usesTls ? "https" : "http", node);
+        List<String> found = new ArrayList<>();
+        for (ClientPath.Refusal refusal : path.refusals(reachableNodes(), ownName, ownId, patience)) {
+            if (isDryRun && refusal.cause() != Rejection.NAME) {
+                found.add(refusal.text());
+            } else {
+                warn(refusal.text());
+            }
+        }
+        if (!found.isEmpty()) {
+            found.add("this assumes that the clients connect like --source. If they do not, give --client-address");
+        }
+        return found;
+    }
+
+    /** Returns a client URL of each node, and warns of the nodes that have none that works before the switch. */
+    private List<URI> reachableNodes() {
         List<URI> nodes = new ArrayList<>();
         for (Member node : target.store()
                 .call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
@@ -142,10 +172,10 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                     .findFirst()
                     .ifPresentOrElse(
                             nodes::add,
-                            () -> warn("cannot try --client-address at the node " + Visible.line(node.getName())
+                            () -> warn("cannot try a client at the node " + Visible.line(node.getName())
                                     + ", because its client URL does not lead there from here"));
         }
-        return path.problemsAt(nodes, ownId, patience, this::warn);
+        return nodes;
     }
 
     /** A node may advertise an address that it gets only with the switch. */

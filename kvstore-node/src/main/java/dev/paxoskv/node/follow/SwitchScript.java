@@ -12,6 +12,10 @@ import java.util.regex.Pattern;
 public record SwitchScript(String command, Duration timeout) implements Consumer<Stage> {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./-]+");
 
+    /** One call of the switch that a release contains. It has no quote, operator or expansion that could hide another command. */
+    private static final Pattern SHIPPED_SWITCH =
+            Pattern.compile("([\\w./-]*/)?paxoskv-switch-haproxy( |\\\\\n)([\\w./:,@= -]|\\\\\n)*+");
+
     /** Finds a typing error before it can prolong a pause. Runs nothing of the command. */
     public void check() {
         String program = command.strip().split("\\s+", 2)[0];
@@ -21,6 +25,15 @@ public record SwitchScript(String command, Duration timeout) implements Consumer
         }
         if (command.isBlank() || exitCode(new ProcessBuilder("sh", "-n", "-c", command)) != 0) {
             throw new FollowException(Kind.INVALID, "--switch is not a valid shell command");
+        }
+    }
+
+    /** Lets the shipped switch check its arguments, HAProxy and etcd's machines. Any other command might move the clients. */
+    void rehearse() {
+        String call = command.strip();
+        if (SHIPPED_SWITCH.matcher(call).matches()
+                && exitCode(new ProcessBuilder("sh", "-c", "exec >&2; " + call + " --check")) != 0) {
+            throw FollowException.conflict("cannot cut over: --switch has failed its check, and has changed nothing");
         }
     }
 

@@ -152,6 +152,7 @@ class ReleaseScriptTest {
         assertThat(output("tar", "-tvzf", "paxoskv-" + VERSION + ".tar.gz"))
                 .anyMatch(
                         line -> line.startsWith("-rwxr-xr-x") && line.endsWith(" paxoskv-" + VERSION + "/bin/paxoskv"))
+                .anyMatch(line -> line.startsWith("-rwxr-xr-x") && line.endsWith("/bin/paxoskv-switch-haproxy"))
                 .anyMatch(line -> line.endsWith(" paxoskv-" + VERSION + "/quarkus-run.jar"))
                 .anyMatch(line -> line.endsWith(" paxoskv-" + VERSION + "/systemd/paxoskv.service"));
     }
@@ -219,6 +220,7 @@ class ReleaseScriptTest {
         assertThat(output("sh", "-c", "tar -tvzf *-native-linux-*.tar.gz"))
                 .anyMatch(line -> line.startsWith("-rwxr-xr-x") && line.endsWith(VERSION + "-native/bin/paxoskv"))
                 .anyMatch(line -> line.endsWith("/bin/etcd -> paxoskv"))
+                .anyMatch(line -> line.startsWith("-rwxr-xr-x") && line.endsWith("/bin/paxoskv-switch-haproxy"))
                 .anyMatch(line -> line.endsWith("-native/src-docs/README.md"))
                 .anyMatch(line -> line.endsWith("-native/monitoring/cluster-alerts.yaml"))
                 .anyMatch(line -> line.endsWith("-native/LICENSE"))

@@ -37,8 +37,9 @@ import picocli.CommandLine.Option;
             "Copied leases expire only once etcd has stopped. Unless --switch stops it, run 'paxoskv follow complete' later.",
             "",
             "Examples:",
-            "  paxoskv follow cutover --source etcd1:2379 --dry-run",
-            "  paxoskv follow cutover --source etcd1:2379 --switch ./move-clients.sh"
+            "  paxoskv follow cutover --source etcd1:2379 --client-address lb:2479 --dry-run",
+            "  paxoskv follow cutover --source etcd1:2379 --client-address lb:2479 \\",
+            "      --switch 'paxoskv-switch-haproxy --backend etcd --from etcd1 --to n1 --stop etcd1:/var/lib/etcd'"
         })
 final class FollowCutoverCommand extends TargetCommand {
     @Mixin
@@ -141,7 +142,7 @@ final class FollowCutoverCommand extends TargetCommand {
         if (!stage.isFollowing()) {
             throw new CommandFailure(ExitCode.CONFLICT, Obstacles.unfinished(stage));
         }
-        steps.check(stage);
+        steps.dryRun(stage);
         console.out().println("ready for the cut-over; etcd was not changed");
         return ExitCode.OK;
     }
