@@ -103,6 +103,7 @@ install_tools_of_full_tier() {
   install_package nft nftables || skip "tests of network faults" nftables
   install_package nginx nginx || skip "tests behind nginx" nginx
   install_package haproxy haproxy || skip "tests behind HAProxy" haproxy
+  install_package /usr/sbin/sshd openssh-server || skip "tests of the guide to the cut-over" sshd
   install_patroni || skip "tests with Patroni" "Patroni or PostgreSQL"
   command -v vault >/dev/null ||
     micromamba create --yes --quiet --prefix "$PWD/target/vault" --channel conda-forge vault=2.0.1 ||

@@ -213,7 +213,7 @@ class CutoverClientsIT {
     }
 
     private static String cutover(Move move) {
-        return cutover(move, "./switch");
+        return cutover(move, Move.SWITCH);
     }
 
     private static String cutover(Move move, String script) {
@@ -334,10 +334,8 @@ class CutoverClientsIT {
                 """.formatted(NodePorts.HOST, move.etcd.grpc(), move.node.grpc()));
         move.start("sh -c 'while kill -0 " + etcd.pid() + "; do sleep 0.1; done; exec haproxy -db -f redirect.cfg'");
         Files.writeString(directory.resolve("redirect"), """
-                ./switch
-                [ -e killed ] || kill -KILL %d
-                touch killed
+                %s --stop "$PWD/etcd"
                 until curl --silent --fail --output /dev/null %s/health; do sleep 0.05; done
-                """.formatted(etcd.pid(), url(move.etcd)));
+                """.formatted(Move.SWITCH, url(move.etcd)));
     }
 }

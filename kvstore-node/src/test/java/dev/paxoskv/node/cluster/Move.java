@@ -19,6 +19,10 @@ import java.util.function.BooleanSupplier;
 
 /** A real etcd and a node behind HAProxy, on loopback ports. Commands are lines for a shell in the test's directory. */
 final class Move implements AutoCloseable {
+    /** Moves the clients of the proxy from etcd to the node. */
+    static final String SWITCH =
+            PackagedProgram.HAPROXY_SWITCH + " --socket admin.sock --backend store --from etcd --to node";
+
     final NodePorts etcd = NodePorts.free(1).getFirst();
     final NodePorts node = NodePorts.free(1).getFirst();
     /** Clients use the gRPC port. The peer port is the admin socket. */
@@ -40,7 +44,7 @@ final class Move implements AutoCloseable {
 
     /** Starts a command that ends with this object at the latest. */
     NodeProcess start(String line) {
-        String script = "cd \"$0\" && exec " + line.replaceFirst("^paxoskv ", "\"\\$1\" ");
+        String script = "cd \"$0\" && PATH=${1%/*}:$PATH && exec " + line;
         NodeProcess process = new NodeProcess(
                         List.of("-c", script, directory.toString(), PackagedProgram.LAUNCHER.toString()),
                         directory.resolve(processes.size() + ".log"))
@@ -100,7 +104,7 @@ final class Move implements AutoCloseable {
                 start("etcd " + etcdMember(data) + " --listen-peer-urls http://" + etcd.host() + ":" + etcd.peer()
                         + " --listen-client-urls " + url(etcd) + " --advertise-client-urls " + url(etcd)
                         + " --quota-backend-bytes 8000000000 --bcrypt-cost 4"),
-                url(etcd) + "/health");
+                url(etcd) + "/health?exclude=CORRUPT");
     }
 
     /** Writes random values to etcd. */
@@ -130,12 +134,14 @@ final class Move implements AutoCloseable {
         return serving(process, "http://" + node.host() + ":" + node.http() + "/q/health/live");
     }
 
-    /** Starts HAProxy with the servers {@code etcd} and {@code node}, and writes the scripts that switch between them. */
+    /** Starts HAProxy with the servers {@code etcd} and {@code node}, and writes the scripts that connect and disconnect one. */
     void startProxy() throws IOException {
         Files.writeString(directory.resolve("haproxy.cfg"), """
                 global
                   maxconn 400
                   stats socket ipv4@%1$s:%2$d level admin
+                  stats socket %6$s/admin.sock level admin
+                  stats socket %6$s/user.sock level user
                 listen store
                   bind %1$s:%3$d
                   mode tcp
@@ -144,11 +150,11 @@ final class Move implements AutoCloseable {
                   timeout server 1h
                   server etcd %1$s:%4$d
                   server node %1$s:%5$d disabled
+                  server spare %1$s:%4$d disabled
                 """.formatted(
-                        proxy.host(), proxy.peer(), proxy.grpc(), etcd.grpc(), node.grpc()));
+                        proxy.host(), proxy.peer(), proxy.grpc(), etcd.grpc(), node.grpc(), directory));
         script("connect", "enable server store/$1");
         script("disconnect", "disable server store/$1; shutdown sessions server store/$1");
-        script("switch", "enable server store/node; disable server store/etcd; shutdown sessions server store/etcd");
         serving(start("haproxy -db -f haproxy.cfg"), url(proxy) + "/health");
     }
 

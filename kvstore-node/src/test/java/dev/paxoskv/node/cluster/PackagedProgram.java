@@ -21,6 +21,9 @@ public final class PackagedProgram {
 
     public static final Path LAUNCHER = ROOT.resolve("deploy/local/paxoskv");
 
+    /** The switch that each tarball has beside the launcher. */
+    public static final Path HAPROXY_SWITCH = ROOT.resolve("deploy/haproxy/paxoskv-switch-haproxy");
+
     private static final Path HOME = ROOT.resolve("kvstore-node/target/quarkus-app");
 
     /** Test JVMs that run at the same time wait here until the caches are complete. */

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs the shell commands of the documentation as a reader would, page by page, against a local cluster. {@link ShellBlock}
  * says which blocks run. A separate network and process namespace keeps the documented ports free, and ends all processes.
+ * {@link CutoverGuideIT} runs the one page that needs several machines.
  *
  * <p>{@code -Ddocumentation.commands=false} skips the test. To run only some pages, set a regular expression for their
  * paths: {@code -Ddocumentation.pages='cli|security'}.
@@ -55,7 +56,6 @@ class DocumentedCommandsIT {
             "src-docs/operations/security.md",
             "src-docs/how-to/undo-a-mistake.md",
             "src-docs/how-to/migrate-from-etcd.md",
-            "src-docs/how-to/follow-etcd.md",
             "src-docs/reference/cli.md",
             "src-docs/reference/configuration.md");
 
@@ -178,7 +178,9 @@ class DocumentedCommandsIT {
         blocks.sort(Comparator.comparingInt(block -> LAST.indexOf(block.page())));
         Map<String, String> scripts = new LinkedHashMap<>();
         for (ShellBlock block : blocks) {
-            if (block.runs() && PAGES.matcher(block.page()).find()) {
+            if (block.runs()
+                    && !block.page().equals(CutoverGuideIT.PAGE)
+                    && PAGES.matcher(block.page()).find()) {
                 scripts.computeIfAbsent(block.page(), DocumentedCommandsIT::preparation);
                 scripts.merge(block.page(), commands(block), String::concat);
             }

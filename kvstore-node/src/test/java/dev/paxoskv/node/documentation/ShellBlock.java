@@ -104,7 +104,7 @@ record ShellBlock(String page, int line, String mark, String text) {
         return blocks;
     }
 
-    private static List<ShellBlock> in(String page) throws IOException {
+    static List<ShellBlock> in(String page) throws IOException {
         String content = Files.readString(REPOSITORY.resolve(page));
         List<ShellBlock> blocks = new ArrayList<>();
         for (Matcher block = BLOCK.matcher(content); block.find(); ) {

@@ -40,19 +40,32 @@ final class FollowedEtcd implements AutoCloseable {
     private final NodePorts nodePorts = NodePorts.free(1).getFirst();
     private final Path directory;
     private final boolean secure;
+    private final boolean nodeHasTls;
+    private final String nodeHost;
     private final NodeProcess etcdProcess;
     private final NodeProcess node;
 
     FollowedEtcd(Path directory, boolean secure) {
+        this(directory, secure, secure);
+    }
+
+    FollowedEtcd(Path directory, boolean secure, boolean nodeHasTls) {
+        this(directory, secure, nodeHasTls, "127.0.0.1");
+    }
+
+    /** @param nodeHost the host of the node's client URL, which its certificate may lack */
+    FollowedEtcd(Path directory, boolean secure, boolean nodeHasTls, String nodeHost) {
         assumeTrue(EtcdProcess.binary().isPresent(), "skipped: etcd is not installed");
         this.directory = directory;
         this.secure = secure;
+        this.nodeHasTls = nodeHasTls;
+        this.nodeHost = nodeHost;
         etcdProcess = new NodeProcess(etcdFlags(), directory.resolve("etcd.log"))
                 .launchedBy(EtcdProcess.binary().orElseThrow());
         node = new NodeProcess(nodeFlags(), directory.resolve("node.log"));
         follower = process("follower", "run", "--compare-interval=5s");
         etcd = new StoreClient(etcdPorts.grpc(), secure);
-        copy = new StoreClient(nodePorts.grpc(), secure);
+        copy = new StoreClient(nodeHost, nodePorts.grpc(), nodeHasTls);
     }
 
     private static String address(int port) {
@@ -63,13 +76,22 @@ final class FollowedEtcd implements AutoCloseable {
         return (secure ? "https://" : "http://") + address(port);
     }
 
-    private List<String> flags(List<String> always, String... ifSecure) {
-        return secure ? Stream.concat(always.stream(), Stream.of(ifSecure)).toList() : always;
+    private String nodeUrl(String address) {
+        return (nodeHasTls ? "https://" : "http://") + address;
+    }
+
+    private String grpcAddress() {
+        return nodeHost + ":" + nodePorts.grpc();
+    }
+
+    private static List<String> flags(boolean condition, List<String> always, String... more) {
+        return condition ? Stream.concat(always.stream(), Stream.of(more)).toList() : always;
     }
 
     private List<String> etcdFlags() {
         String peer = "http://" + address(etcdPorts.peer());
         return flags(
+                secure,
                 List.of(
                         "--data-dir=" + directory.resolve("etcd"),
                         "--max-txn-ops=1000",
@@ -89,13 +111,14 @@ final class FollowedEtcd implements AutoCloseable {
 
     private List<String> nodeFlags() {
         return flags(
+                nodeHasTls,
                 List.of(
                         "node",
                         "--name=n1",
                         "--data=" + directory.resolve("n1"),
                         "--peer-addr=" + address(nodePorts.peer()),
                         "--http-addr=" + address(nodePorts.http()),
-                        "--grpc-addr=" + address(nodePorts.grpc())),
+                        "--grpc-addr=" + grpcAddress()),
                 "--tls-cert=" + TestCertificates.NODE.certificate(),
                 "--tls-key=" + TestCertificates.NODE.key(),
                 "--tls-ca=" + TestCertificates.NODE.authority());
@@ -103,6 +126,7 @@ final class FollowedEtcd implements AutoCloseable {
 
     List<String> sourceOptions() {
         return flags(
+                secure,
                 List.of("--source=" + url(etcdPorts.grpc())),
                 "--source-cacert=" + TestCertificates.USER.authority(),
                 "--source-cert=" + TestCertificates.USER.certificate(),
@@ -111,10 +135,17 @@ final class FollowedEtcd implements AutoCloseable {
     }
 
     List<String> targetOptions() {
+        List<String> endpoints = List.of("--endpoints=" + nodeUrl(address(nodePorts.http())));
+        List<String> login = flags(secure, endpoints, "--user=root:secret");
+        if (!nodeHasTls) {
+            return login;
+        }
+        // With TLS and without logins, an administrator needs the certificate of root.
         return flags(
-                List.of("--endpoints=" + url(nodePorts.http())),
-                "--cacert=" + TestCertificates.NODE.authority(),
-                "--user=root:secret");
+                !secure,
+                flags(true, login, "--cacert=" + TestCertificates.NODE.authority()),
+                "--cert=" + TestCertificates.ROOT.certificate(),
+                "--key=" + TestCertificates.ROOT.key());
     }
 
     /** Starts both stores with the keys {@code a} and {@code b} of the revisions 2 and 3. */
@@ -148,7 +179,7 @@ final class FollowedEtcd implements AutoCloseable {
                 "--data-dir=" + directory.resolve("n1"),
                 "--peer=" + address(nodePorts.peer()),
                 "--http=" + address(nodePorts.http()),
-                "--grpc=" + address(nodePorts.grpc()));
+                "--grpc=" + grpcAddress());
         assertThat(restore.exitCode()).as(restore.errors()).isZero();
         restartNode();
     }
@@ -165,7 +196,7 @@ final class FollowedEtcd implements AutoCloseable {
     }
 
     String clientUrl() {
-        return url(nodePorts.grpc());
+        return nodeUrl(grpcAddress());
     }
 
     String sourceUrl() {

@@ -46,8 +46,13 @@ final class StoreClient implements AutoCloseable {
     final ManagedChannel channel;
 
     StoreClient(int port, boolean secure) {
-        NettyChannelBuilder builder =
-                NettyChannelBuilder.forAddress("127.0.0.1", port).maxInboundMessageSize(Integer.MAX_VALUE);
+        this("127.0.0.1", port, secure);
+    }
+
+    StoreClient(String host, int port, boolean secure) {
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(host, port)
+                .overrideAuthority("127.0.0.1:" + port)
+                .maxInboundMessageSize(Integer.MAX_VALUE);
         channel = (secure ? TestCertificates.ROOT.client().secure(builder) : builder.usePlaintext()).build();
     }
 
@@ -142,9 +147,10 @@ final class StoreClient implements AutoCloseable {
         try {
             channel.resetConnectBackoff();
             return revision() > 0;
-        } catch (StatusRuntimeException _) {
+        } catch (StatusRuntimeException failure) {
             Await.pause(TimeUnit.MILLISECONDS.toNanos(100));
-            return false;
+            return String.valueOf(failure.getMessage())
+                    .contains("user name is empty"); // a client without TLS has no login
         }
     }
 
