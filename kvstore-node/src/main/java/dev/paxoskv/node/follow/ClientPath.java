@@ -8,7 +8,9 @@ import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreAccess;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
+import dev.paxoskv.node.input.Causes;
 import io.grpc.Status;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,13 +47,15 @@ record ClientPath(List<URI> addresses, StoreAccess access) {
      * Tries the name of each address at each node, as a balancer will after the switch. A single name must work at all nodes.
      * Several may each belong to one node, so each must work somewhere.
      */
-    List<String> problemsAt(List<URI> nodes, long cluster, Duration timeout, Consumer<String> warnings) {
-        List<String> found = new ArrayList<>();
+    List<Refusal> refusalsAt(List<URI> nodes, long cluster, Duration timeout, Consumer<String> warnings) {
+        List<Refusal> found = new ArrayList<>();
         for (URI name : addresses) {
             List<Refusal> failed = refusals(nodes, _ -> name, cluster, timeout);
-            failed.stream()
-                    .map(Refusal::text)
-                    .forEach(addresses.size() == 1 || failed.size() == nodes.size() ? found::add : warnings);
+            if (addresses.size() == 1 || failed.size() == nodes.size()) {
+                found.addAll(failed);
+            } else {
+                failed.forEach(refusal -> warnings.accept(refusal.text()));
+            }
         }
         return found;
     }
@@ -66,8 +70,14 @@ record ClientPath(List<URI> addresses, StoreAccess access) {
     private Optional<Refusal> refusal(URI node, URI name, long cluster, Duration timeout) {
         String start = "a client of " + name + " cannot use the node ";
         try {
-            return otherCluster(withScheme(name.getScheme(), node), name, Set.of(cluster), timeout)
-                    .map(problem -> new Refusal(Rejection.OTHER, start + problem));
+            Optional<String> other = otherCluster(withScheme(name.getScheme(), node), name, Set.of(cluster), timeout);
+            if (other.isEmpty() && GatewayProbe.rejectsHost(node, name, timeout)) {
+                return Optional.of(new Refusal(Rejection.GATEWAY, start + node + ". " + Rejection.GATEWAY.advice));
+            }
+            return other.map(problem -> new Refusal(Rejection.OTHER, start + problem));
+        } catch (IOException failure) {
+            return Optional.of(new Refusal(
+                    Rejection.GATEWAY, start + node + ": its JSON gateway does not answer: " + Causes.of(failure)));
         } catch (StoreFailure failure) {
             Rejection cause = Rejection.of(failure, name, node);
             return Optional.of(new Refusal(cause, start + failure.withoutAdvice() + ". " + cause.advice));

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -134,7 +135,23 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
         }
         path.problems(Set.of(ownId, source.clusterId()), patience)
                 .forEach(problem -> warn("--client-address does not work yet: " + problem));
-        return path.problemsAt(reachableNodes(), ownId, patience, this::warn);
+        // Clients that use only gRPC do not need the gateway.
+        return obstacles(
+                path.refusalsAt(reachableNodes(), ownId, patience, this::warn),
+                cause -> isDryRun || cause != Rejection.GATEWAY);
+    }
+
+    /** Describes the refusals that stop this command, and warns of the others. */
+    private List<String> obstacles(List<ClientPath.Refusal> refusals, Predicate<Rejection> stops) {
+        List<String> found = new ArrayList<>();
+        for (ClientPath.Refusal refusal : refusals) {
+            if (stops.test(refusal.cause())) {
+                found.add(refusal.text());
+            } else {
+                warn(refusal.text());
+            }
+        }
+        return found;
     }
 
     /**
@@ -147,14 +164,9 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 "without --client-address, nothing checks the host name that the clients use, or that the switch moves them");
         boolean usesTls = source.store().members().stream().anyMatch(member -> Endpoints.isSecure(member.address()));
         UnaryOperator<URI> ownName = node -> ClientPath.withScheme(usesTls ? "https" : "http", node);
-        List<String> found = new ArrayList<>();
-        for (ClientPath.Refusal refusal : path.refusals(reachableNodes(), ownName, ownId, patience)) {
-            if (isDryRun && refusal.cause() != Rejection.NAME) {
-                found.add(refusal.text());
-            } else {
-                warn(refusal.text());
-            }
-        }
+        List<String> found = obstacles(
+                path.refusals(reachableNodes(), ownName, ownId, patience),
+                cause -> isDryRun && cause != Rejection.NAME);
         if (!found.isEmpty()) {
             found.add("this assumes that the clients connect like --source. If they do not, give --client-address");
         }

@@ -12,6 +12,9 @@ enum Rejection {
     LACKS_TLS("The node speaks plain text, but the client uses TLS. Start the nodes with certificates of etcd's CA"),
     NAME("The node's certificate lacks the name that the client connects to."
             + " Issue it again with that subject alternative name"),
+    /** Only clients of the JSON gateway are affected. */
+    GATEWAY("It rejects this host name in the JSON gateway, which clients such as Patroni use."
+            + " Start the nodes with the name in --allowed-hosts"),
     AUTHORITY("The client does not trust the node's certificate. Issue it from etcd's CA, and check its dates"),
     LOGIN("The node refuses the client's login. Check the user and the password."
             + " If the clients log in with certificates, the nodes must trust their CA"),

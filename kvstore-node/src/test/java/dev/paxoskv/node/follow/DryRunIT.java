@@ -2,8 +2,11 @@ package dev.paxoskv.node.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.cluster.NodeProcess;
+import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +32,33 @@ class DryRunIT {
             // the switch may give the clients TLS
             dryRun(stores, 0, "--client-address=" + stores.clientUrl(), trust(TestCertificates.NODE));
             assertThat(stores.cutOver(0, "true")).containsPattern("warning: .*requires TLS");
+        }
+    }
+
+    /** Patroni uses the JSON gateway, which rejects unknown names with a dot. Clients of gRPC are not affected. */
+    @Test
+    void theGatewayOfAPlainNodeMustKnowTheName() throws IOException {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost lb lb.example.org\n");
+        try (FollowedEtcd stores = new FollowedEtcd(directory, false)) {
+            stores.start();
+
+            assertThat(cutOverAt(stores, hosts, "lb.example.org", "--dry-run", 4))
+                    .contains("JSON gateway", "--allowed-hosts");
+            assertThat(cutOverAt(stores, hosts, "lb", "--dry-run", 0)).doesNotContain("JSON gateway");
+            assertThat(cutOverAt(stores, hosts, "lb.example.org", "--switch=true", 0))
+                    .containsPattern("warning: .*--allowed-hosts");
+        }
+    }
+
+    private static String cutOverAt(FollowedEtcd stores, Path hosts, String name, String option, int exitCode) {
+        String address = "--client-address=" + stores.clientUrl().replace("127.0.0.1", name);
+        try (NodeProcess command = stores.process(name + option, "cutover", "--max-pause=1m", address, option)
+                .with("PAXOSKV_JAVA_OPTS", "-Djdk.net.hosts.file=" + hosts)
+                .start()) {
+            assertThat(command.awaitEnd(TestCluster.PATIENCE))
+                    .as(command::output)
+                    .isEqualTo(exitCode);
+            return command.output();
         }
     }
 
