@@ -2,6 +2,7 @@ package dev.paxoskv.node.follow;
 
 import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.node.etcdclient.StoreFailure;
+import io.grpc.Status;
 import java.net.URI;
 import java.util.stream.Stream;
 
@@ -36,6 +37,9 @@ enum Rejection {
         boolean usesTls = Endpoints.isSecure(client);
         if (failure.needsLogin() || failure.says("authentication failed")) {
             return LOGIN;
+        }
+        if (failure.code() == Status.Code.DEADLINE_EXCEEDED) {
+            return OTHER;
         }
         if (usesTls != Endpoints.isSecure(node)) {
             return usesTls ? LACKS_TLS : NEEDS_TLS;
