@@ -19,8 +19,8 @@ enum Rejection {
     AUTHORITY("The client does not trust the node's certificate. Issue it from etcd's CA, and check its dates"),
     LOGIN("The node refuses the client's login. Check the user and the password."
             + " If the clients log in with certificates, the nodes must trust their CA"),
-    OTHER_WITH_TLS("If the node is healthy, it refuses the client's certificate, or requires one."
-            + " Let the nodes trust the CA of the clients, and require certificates only if etcd does"),
+    CLIENT_CERTIFICATE("The node refuses the client's certificate, or requires one. Let the nodes trust the CA of the"
+            + " clients, and require certificates only if etcd does. Give this command a client's with --client-cert"),
     OTHER("Check the node with 'paxoskv diagnose'");
 
     final String advice;
@@ -35,6 +35,10 @@ enum Rejection {
      */
     static Rejection of(StoreFailure failure, URI client, URI node) {
         boolean usesTls = Endpoints.isSecure(client);
+        if ((failure.needsLogin() && failure.says("certificate"))
+                || mentions(failure, "Received fatal alert: certificate", "bad_certificate")) {
+            return CLIENT_CERTIFICATE;
+        }
         if (failure.needsLogin() || failure.says("authentication failed")) {
             return LOGIN;
         }
@@ -51,7 +55,7 @@ enum Rejection {
         if (mentions(failure, "PKIX", "NotAfter", "NotBefore")) {
             return AUTHORITY;
         }
-        return usesTls ? OTHER_WITH_TLS : OTHER;
+        return OTHER;
     }
 
     private static boolean mentions(StoreFailure failure, String... texts) {
