@@ -187,7 +187,8 @@ public record Promotion(Cutover.NewStore cluster, Evidence evidence, Consumer<St
         requireLive(live);
         evidence.continuously(() -> requireStopped(live));
         progress.accept("warning: if etcd starts again, it renews its old leases, and a lock can have two owners."
-                + " Disable its service, and replace the directory 'member' in its data with a plain file");
+                + " Disable its service. Unless paxoskv-switch-haproxy has stopped it, also replace the directory"
+                + " 'member' in its data with a plain file");
         return release(live);
     }
 

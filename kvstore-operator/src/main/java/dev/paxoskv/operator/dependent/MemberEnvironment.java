@@ -73,11 +73,17 @@ final class MemberEnvironment {
         return variables;
     }
 
-    /** Without a certificate, a member does not know the short name of its Service for other namespaces. */
+    /**
+     * A copy of etcd answers to any host name by default, as etcd does. Without a certificate, other members do not know the
+     * short name of their Service for other namespaces.
+     */
     private Map<String, String> config() {
         Map<String, String> config = new TreeMap<>(Objects.requireNonNullElse(spec.config(), Map.<String, String>of()));
-        if (tls == TlsStage.OFF) {
-            String key = config.containsKey("allowed.hosts") ? "allowed.hosts" : "allowed-hosts";
+        String key = config.containsKey("allowed.hosts") ? "allowed.hosts" : "allowed-hosts";
+        boolean copiesEtcd = spec.bootstrap() != null && spec.bootstrap().follow() != null;
+        if (copiesEtcd && !config.containsKey(key) && !hasVariable("PAXOSKV_ALLOWED_HOSTS")) {
+            config.put(key, "*");
+        } else if (tls == TlsStage.OFF) {
             config.merge(key, name + "." + NAMESPACE, (given, own) -> given.isBlank() ? own : given + "," + own);
         }
         if (gated) {
@@ -85,6 +91,12 @@ final class MemberEnvironment {
             config.put("login.required", "true");
         }
         return config;
+    }
+
+    private boolean hasVariable(String variable) {
+        return spec.podTemplate() != null
+                && spec.podTemplate().env() != null
+                && spec.podTemplate().env().stream().anyMatch(given -> variable.equals(given.getName()));
     }
 
     /** Whether the members read the keys for tokens of service accounts from the API server, which needs a login. */

@@ -194,6 +194,21 @@ class MemberPodTest {
                 .isEmpty();
     }
 
+    @Test
+    void aCopyOfEtcdAnswersToAnyNameUnlessTheSpecListsNames() {
+        String follow = "bootstrap: {follow: {statefulSet: etcd, services: [etcd]}}\n";
+        String inVariable = "podTemplate: {env: [{name: PAXOSKV_ALLOWED_HOSTS, value: b.example.org}]}";
+
+        assertThat(allowedHosts(follow)).containsExactly("*");
+        assertThat(allowedHosts(follow + "config: {allowed-hosts: a.example.org}"))
+                .containsExactly("a.example.org");
+        assertThat(allowedHosts(follow + inVariable)).containsExactly("b.example.org");
+    }
+
+    private static List<String> allowedHosts(String more) {
+        return variable(pod(more, PLAIN, TlsStage.REQUIRED), "PAXOSKV_ALLOWED_HOSTS");
+    }
+
     private static String memory(String more, MemberOptions options) {
         PodTemplateSpec template = template(more, PLAIN, options);
         assertThat(MemberOptions.of(template.getMetadata())).isEqualTo(options);
