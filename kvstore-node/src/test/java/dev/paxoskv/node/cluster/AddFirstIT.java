@@ -18,8 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -100,7 +98,7 @@ class AddFirstIT {
 
     /** The first member lists only itself, so it would found a cluster on empty data. The second one does not list the third. */
     @Test
-    void oldMembersRejoinAfterTheCommandInTheLog() {
+    void oldMembersRejoinAfterARecoveryThatKeepsThem() {
         List<NodeProcess> old = new ArrayList<>();
         for (int index = 0; index < 3; index++) {
             if (index > 0) {
@@ -110,6 +108,7 @@ class AddFirstIT {
             awaitReady(index);
         }
         put(0, "early");
+        long clusterId = list(0).getHeader().getClusterId();
         old.getFirst().pause();
         assertThat(Commands.succeeds("cp", "-Rp", directory + "/data0", directory + "/snapshot"))
                 .isTrue();
@@ -122,10 +121,11 @@ class AddFirstIT {
         assertThat(rolledBack.awaitEnd(TestCluster.PATIENCE))
                 .as(rolledBack::output)
                 .isOne();
-        Matcher named = Pattern.compile("paxoskv (recover --data-dir \\S+ --ack\\S+ \\w+ --keep-members)")
-                .matcher(rolledBack.output());
-        assertThat(named.find()).as(rolledBack::output).isTrue();
-        String[] command = named.group(1).split(" ", -1);
+        assertThat(rolledBack.output()).contains("--keep-members").doesNotContain("--acknowledge-data-loss");
+        String cluster = "%016x".formatted(clusterId);
+        String[] command = {
+            "recover", "--data-dir", directory + "/snapshot", "--acknowledge-data-loss", cluster, "--keep-members"
+        };
         assertThat(CommandLineRun.of(command).errors()).contains("Nothing was changed");
         old.get(2).kill();
         command[2] = directory + "/data2";
