@@ -63,8 +63,9 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
         refuse(obstacles.all()); // minutes may have passed
         obstacles.risks().forEach(warning -> progress.accept("warning: " + warning));
         refuse(observer.rehearse(clientSwitch instanceof ExternalSwitch, isDryRun));
-        if (clientSwitch instanceof SwitchScript script) {
-            script.rehearse();
+        if (clientSwitch instanceof SwitchScript script && script.isShipped()) {
+            refuse(observer.problemsOfBalancer());
+            script.rehearse(observer.runningMembers());
         }
         for (int round = 1; !prepared; round++) {
             long start = System.nanoTime();

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gathers the evidence for a {@link Promotion} in the real stores. Used by one thread. */
@@ -126,6 +127,23 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
         found.addAll(rehearseClients(isDryRun));
         isConnected = true;
         return found;
+    }
+
+    /** The number of etcd's members that answered in the rehearsal. */
+    int runningMembers() {
+        return running.size();
+    }
+
+    /** For a switch that only changes a balancer's servers, the address of the clients must lead to that balancer already. */
+    List<String> problemsOfBalancer() {
+        ClientPath path = clientPath();
+        Stream<String> members = running.stream()
+                .map(Running::address)
+                .filter(path.addresses()::contains)
+                .map(address -> address + " is a member of etcd");
+        return Stream.concat(members, path.problems(Set.of(source.clusterId()), patience).stream())
+                .map(problem -> "--client-address must be the address of HAProxy, which leads to etcd now: " + problem)
+                .toList();
     }
 
     private List<String> rehearseClients(boolean isDryRun) {

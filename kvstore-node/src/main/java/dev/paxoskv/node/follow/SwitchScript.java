@@ -28,11 +28,16 @@ public record SwitchScript(String command, Duration timeout) implements Consumer
         }
     }
 
-    /** Lets the shipped switch check its arguments, HAProxy and etcd's machines. Any other command might move the clients. */
-    void rehearse() {
-        String call = command.strip();
-        if (SHIPPED_SWITCH.matcher(call).matches()
-                && exitCode(new ProcessBuilder("sh", "-c", "exec >&2; " + call + " --check")) != 0) {
+    /** Whether this is the switch for HAProxy, which can be {@linkplain #rehearse rehearsed}. Any other might move the clients. */
+    boolean isShipped() {
+        return SHIPPED_SWITCH.matcher(command.strip()).matches();
+    }
+
+    /** Lets the shipped switch check its arguments, HAProxy, and that it reaches this number of etcd's members. */
+    void rehearse(int runningMembers) {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec >&2; " + command.strip() + " --check");
+        shell.environment().put("FOLLOW_RUNNING_MEMBERS", Integer.toString(runningMembers));
+        if (exitCode(shell) != 0) {
             throw FollowException.conflict("cannot cut over: --switch has failed its check, and has changed nothing");
         }
     }

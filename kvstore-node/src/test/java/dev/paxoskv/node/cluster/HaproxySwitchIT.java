@@ -13,6 +13,7 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 class HaproxySwitchIT {
     /** The owner of the files, but without root's right to ignore their modes. */
     private static final String UNPRIVILEGED = "unshare --map-user=65534 --map-group=65534 ";
+
+    /** Without a node, the server {@code spare} stands in for it. */
+    private static final String CHECK = " --to spare --check";
 
     @TempDir
     Path directory;
@@ -42,12 +46,16 @@ class HaproxySwitchIT {
             assertFails(move, 1, good + " --socket haproxy.cfg", "cannot use HAProxy's socket");
             assertFails(move, 1, good + " --socket user.sock", "needs 'level admin'");
             assertFails(move, 1, good + " --backend shop", "no backend 'shop'");
-            assertFails(move, 1, good + " --to n9", "no server 'n9', but only etcd,node,spare");
+            assertFails(move, 1, good + " --to n9", "no server 'n9', but only etcd,node,spare,sick");
             assertFails(move, 1, good + " --from spare", "'etcd' would keep its clients");
             assertFails(move, 1, good + " --from node --to etcd --check", "has clients before the cut-over");
-            assertFails(move, 1, good + stop("typo") + " --check", "cannot read " + directory.resolve("typo"));
+            assertFails(move, 1, good + " --check", "nothing accepts connections at");
+            assertFails(move, 1, good + " --to sick --check", "fails HAProxy's health check");
+            assertFails(move, 1, good + stop("typo") + CHECK, "cannot read " + directory.resolve("typo"));
+            assertFails(move, 1, "env FOLLOW_RUNNING_MEMBERS=2 " + good + stop("etcd/.") + CHECK, "names only 1");
             assertFails(move, 1, good, "works only in the --switch");
-            assertThat(move.run(good + " --check")).contains("the switch can be made");
+            assertThat(move.run("env FOLLOW_RUNNING_MEMBERS=1 " + good + CHECK)).contains("the switch can be made");
+            assertThat(move.run(Move.SWITCH + CHECK)).contains("warning: without --stop");
 
             assertThat(etcd.isAlive()).isTrue();
             assertThat(directory.resolve("etcd/proxy")).doesNotExist();
@@ -61,7 +69,7 @@ class HaproxySwitchIT {
         try (Move move = new Move(directory)) {
             move.startEtcd("etcd");
             move.startProxy();
-            String check = UNPRIVILEGED + Move.SWITCH + " --check";
+            String check = UNPRIVILEGED + Move.SWITCH + CHECK;
 
             move.run(check);
             assertFails(move, 1, check + stop("etcd"), "cannot see its process");
@@ -80,8 +88,8 @@ class HaproxySwitchIT {
         try (Move move = new Move(directory)) {
             move.startEtcd("etcd");
             move.startProxy();
-            move.run("sh -c 'mkdir bin && ln -s $(command -v bash) $(command -v grep) bin'");
-            String check = "env PATH=" + directory.resolve("bin") + " " + Move.SWITCH + " --check";
+            move.run("sh -c 'mkdir bin && ln -s $(which bash grep sleep timeout) bin'");
+            String check = "env PATH=" + directory.resolve("bin") + " " + Move.SWITCH + CHECK;
 
             assertFails(move, 1, check, "needs perl or python3");
             move.run("python3 -c 'import os, sys; os.symlink(os.path.realpath(sys.executable), \"bin/python3\")'");
@@ -103,6 +111,10 @@ class HaproxySwitchIT {
                     .formatted(url(move.etcd), url(move.proxy));
 
             assertFails(move, 4, cutover + " --dry-run --switch '" + good + " --to n9'", "no server 'n9'");
+            for (String wrong : List.of(url(move.etcd), "http://" + move.proxy.host() + ":" + move.proxy.http())) {
+                String dryRun = cutover.replace(url(move.proxy), wrong) + " --dry-run --switch '" + good + "'";
+                assertFails(move, 4, dryRun, "must be the address of HAProxy");
+            }
             assertFails(move, 4, cutover + " --switch '" + good + stop("typo") + "'", "has changed nothing");
             assertThat(move.run(cutover + " --dry-run --switch '" + good + "; touch ran'"))
                     .contains("ready for the cut-over");

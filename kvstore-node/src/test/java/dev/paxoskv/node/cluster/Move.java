@@ -150,7 +150,8 @@ final class Move implements AutoCloseable {
                   timeout server 1h
                   server etcd %1$s:%4$d
                   server node %1$s:%5$d disabled
-                  server spare %1$s:%4$d disabled
+                  server spare %1$s:%4$d disabled check inter 200ms
+                  server sick %1$s:%4$d disabled check inter 200ms check-ssl verify none
                 """.formatted(
                         proxy.host(), proxy.peer(), proxy.grpc(), etcd.grpc(), node.grpc(), directory));
         script("connect", "enable server store/$1");
