@@ -49,7 +49,9 @@ public final class StandingCodec {
         }
         OtherClusters.Predecessor predecessor = state.others().predecessor();
         if (predecessor != null) {
-            out.setReplacedCluster(predecessor.cluster().value()).addAllReplacedAddresses(predecessor.addresses());
+            out.setReplacedCluster(predecessor.cluster().value())
+                    .addAllReplacedAddresses(predecessor.addresses())
+                    .setReplacedByReadmission(predecessor.byReadmission());
         }
         state.others().ignored().forEach(cluster -> out.addIgnoredClusters(cluster.value()));
         state.content().disputes().forEach(other -> out.addContentDisputes(other.value()));
@@ -118,7 +120,9 @@ public final class StandingCodec {
         OtherClusters.Predecessor predecessor = in.getReplacedCluster() == 0
                 ? null
                 : new OtherClusters.Predecessor(
-                        new ClusterId(in.getReplacedCluster()), List.copyOf(in.getReplacedAddressesList()));
+                        new ClusterId(in.getReplacedCluster()),
+                        List.copyOf(in.getReplacedAddressesList()),
+                        in.getReplacedByReadmission());
         return new Standing.State(
                 new JournalHistory.State(new TreeMap<>(in.getWritersMap()), marks, in.getRolledBack()),
                 new Comparison.State(decode(in.getDigestsList()), in.getCompleteAfter(), differences),

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 final class RecoveryNotices {
     private static final String DISCARDED = "recovery_discarded_writes";
     private static final String KEPT = "recovery_kept_data";
+    private static final String HOW_TO_READ =
+            "To read an old data directory, run 'paxoskv recover' on a copy of it, with"
+                    + " --name, new addresses and --replaces none, and start a node on the copy.";
 
     private RecoveryNotices() {}
 
@@ -23,8 +26,7 @@ final class RecoveryNotices {
 
     private static Alarm of(String member, KeptData kept, List<KeptData> all) {
         String where = kept.directory() + " on " + member;
-        String action = "To read an old data directory, run 'paxoskv recover' on a copy of it, with new addresses and"
-                + " --replaces none, and start a node on the copy. This notice ends when you move " + where + " away.";
+        String action = HOW_TO_READ + " This notice ends when you move " + where + " away.";
         String origin = "This cluster was recovered from log index %d of cluster %s, whose data is kept in %s."
                 .formatted(kept.logIndex(), kept.cluster(), where);
         String elsewhere = " in the old data directories of the other members.";
@@ -38,6 +40,14 @@ final class RecoveryNotices {
                         origin + " That data was incomplete, so the recovery has discarded writes. They are"
                                 + elsewhere,
                         action);
+            case RESTORED ->
+                Alarm.warning(
+                        DISCARDED,
+                        "A restore has replaced cluster %s. The writes that it acknowledged after the backup are only"
+                                        .formatted(kept.cluster())
+                                + " in the old data directories of its members.",
+                        HOW_TO_READ + " This notice ends when you remove the file " + kept.file() + " on " + member
+                                + ".");
             case INVITED, UNKNOWN ->
                 continuedFrom.isPresent() && kept.logIndex() > continuedFrom.getAsLong()
                         ? Alarm.warning(

@@ -14,7 +14,7 @@ import org.jboss.logging.Logger;
  *
  * @param directory where it is
  * @param cluster the id of its cluster; empty if it is unknown
- * @param logIndex the last entry that it has. For a survivor, the one from which the new cluster has continued
+ * @param logIndex the last entry that it has. For a survivor, the one from which the new cluster has continued. 0 for a restore
  */
 public record KeptData(String directory, String cluster, long logIndex, Role role) {
     private static final Logger LOG = Logger.getLogger(KeptData.class);
@@ -30,14 +30,27 @@ public record KeptData(String directory, String cluster, long logIndex, Role rol
         INCOMPLETE_SURVIVOR,
         /** Its member has joined a cluster that continues from other data. */
         INVITED,
+        /** It is the data directory itself, which a restore has filled to replace that cluster. */
+        RESTORED,
         /** It has no description, for example because an older release has moved it. */
         UNKNOWN
+    }
+
+    /** Describes a restored data directory, if its cluster replaces another one. */
+    public static void noteRestore(Path dataDirectory, Created restored) {
+        SavedStanding.replaced(dataDirectory, restored.member())
+                .ifPresent(old -> new KeptData(dataDirectory.toString(), old.toString(), 0, Role.RESTORED).save());
+    }
+
+    /** The file with this description. */
+    public Path file() {
+        return Path.of(directory, FILE);
     }
 
     /** Writes the description. The recovery is complete by then, so a failure is only logged. */
     public void save() {
         try {
-            Files.writeString(Path.of(directory, FILE), cluster + " " + logIndex + " " + role + "\n");
+            Files.writeString(file(), cluster + " " + logIndex + " " + role + "\n");
         } catch (IOException failure) {
             LOG.warnf("cannot describe the data in %s: %s", directory, failure);
         }
@@ -46,11 +59,14 @@ public record KeptData(String directory, String cluster, long logIndex, Role rol
     /** Lists what earlier recoveries have left in a data directory. One that cannot be read has nothing. */
     public static List<KeptData> in(Path dataDirectory) {
         try (Stream<Path> entries = Files.list(dataDirectory.toAbsolutePath())) {
-            return entries.filter(entry -> HeldDirectory.isRetired(String.valueOf(entry.getFileName())))
+            Stream<KeptData> moved = entries.filter(
+                            entry -> HeldDirectory.isRetired(String.valueOf(entry.getFileName())))
                     .sorted()
                     .limit(MAX_DIRECTORIES)
-                    .map(KeptData::read)
-                    .toList();
+                    .map(KeptData::read);
+            Stream<KeptData> restored =
+                    Stream.of(read(dataDirectory.toAbsolutePath())).filter(own -> own.role() == Role.RESTORED);
+            return Stream.concat(restored, moved).toList();
         } catch (IOException _) {
             return List.of();
         }

@@ -35,7 +35,9 @@ class RecoveryPremiseIT {
 
             // the command reaches nobody, but the node asks again
             majority.forEach(each -> each.process().pause());
-            assertThat(CommandLineRun.of(recover).exitCode()).isZero();
+            CommandLineRun unchecked = CommandLineRun.of(recover);
+            assertThat(unchecked.exitCode()).isZero();
+            assertThat(unchecked.errors()).contains("no answer came from");
             majority.forEach(each -> each.process().resume());
             majority.forEach(cluster::awaitReady);
             write(serving);

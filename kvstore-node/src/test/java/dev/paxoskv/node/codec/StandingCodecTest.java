@@ -30,7 +30,7 @@ class StandingCodecTest {
                 new OtherClusters.State(
                         List.of(rival),
                         List.of(new ClusterId(10)),
-                        new OtherClusters.Predecessor(new ClusterId(11), List.of("h:2")),
+                        new OtherClusters.Predecessor(new ClusterId(11), List.of("h:2"), true),
                         true),
                 true,
                 "elsewhere");

@@ -86,6 +86,14 @@ class HostReportTest {
     }
 
     @Test
+    void saysThatARestoreHasDiscardedTheWritesAfterItsBackup() {
+        assertThat(HostReport.notices(List.of(keeping("a", "7", 0, Role.RESTORED))))
+                .singleElement()
+                .asString()
+                .contains("recovery_discarded_writes", "replaced cluster 7", "old data directories of its members");
+    }
+
+    @Test
     void onlyMentionsDataThatIsNotKnownToHaveMore() {
         assertThat(HostReport.notices(List.of(
                         keeping("a", "7", 100, Role.SURVIVOR),

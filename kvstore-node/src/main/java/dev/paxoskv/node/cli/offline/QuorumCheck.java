@@ -96,6 +96,11 @@ final class QuorumCheck {
                             + " rejected the question. Make sure that its members"
                             + " are stopped. With TLS, the check needs the node's --tls-cert, --tls-key and --tls-ca");
         }
+        if (result.serving().isEmpty() && !result.silent().isEmpty()) {
+            console.err()
+                    .println("warning: no answer came from " + String.join(", ", result.silent())
+                            + ". If these members are only paused or cut off, cluster " + cluster + " may still serve");
+        }
         return result.serving();
     }
 

@@ -165,7 +165,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private void describe(StorageEngine storage) {
         Optional<Survivor> survivor = QuorumLoss.inspect(directory, storage);
-        String text = survivor.map(RecoverCommand::describe).orElse("The directory never belonged to a cluster.");
+        String text = survivor.map(this::describeUnchanged).orElse("The directory never belonged to a cluster.");
         String lastIndex =
                 survivor.map(found -> Long.toString(found.goesOnTo())).orElse("");
         ObjectNode json = CommandWire.tree(new CommandWire.Directory(
@@ -197,7 +197,7 @@ public final class RecoverCommand implements Callable<Integer> {
         if (acknowledged == null) {
             throw new CommandFailure(
                     ExitCode.ERROR,
-                    describe(survivor) + "\nNothing was changed. To recover from this directory, and to"
+                    describeUnchanged(survivor) + "\nNothing was changed. To recover from this directory, and to"
                             + " lose what only the other nodes had, add --acknowledge-data-loss " + cluster);
         }
         if (!survivor.genesis().cluster().equals(lostCluster(acknowledged))) {
@@ -210,6 +210,13 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private static ClusterId lostCluster(String text) {
         return FoundingOptions.clusterId("--acknowledge-data-loss", text);
+    }
+
+    private String describeUnchanged(Survivor survivor) {
+        return describe(survivor)
+                + (SavedStanding.isRolledBack(directory, survivor.member())
+                        ? "\nThis directory was rolled back, so another member probably has newer data."
+                        : "");
     }
 
     private static String describe(Survivor survivor) {

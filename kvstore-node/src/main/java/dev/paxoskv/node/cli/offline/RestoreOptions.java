@@ -8,7 +8,9 @@ import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.recovery.AlreadyCreated;
+import dev.paxoskv.node.recovery.Created;
 import dev.paxoskv.node.recovery.FirstMember;
+import dev.paxoskv.node.recovery.KeptData;
 import dev.paxoskv.node.recovery.Restore;
 import dev.paxoskv.node.recovery.RestoreResult;
 import dev.paxoskv.node.recovery.RevisionBump;
@@ -155,6 +157,9 @@ public final class RestoreOptions {
     }
 
     private void report(Console console, RestoreResult restored) {
+        if (restored instanceof Created created) {
+            KeptData.noteRestore(directory, created);
+        }
         String text = FoundedReport.text(restored)
                 + (founding.stopsOldMembers(restored)
                         ? "\nThe members of the replaced cluster stop serving when they reach this node. Keep them off,"

@@ -77,7 +77,10 @@ public final class MvStoreEngine implements StorageEngine {
     @Override
     public OfflineLog openOffline(Path directory) {
         EtcdDirectory.reject(directory);
-        DirectoryLock lock = DirectoryLock.shared(directory);
+        // The data that a recovery has moved aside has no lock file, and no node that uses it.
+        boolean isKept = Files.exists(directory.resolve(StoreFile.NAME))
+                && Files.notExists(directory.resolve(DirectoryLock.FILE_NAME));
+        AutoCloseable lock = isKept ? () -> {} : DirectoryLock.shared(directory);
         return DataDirectory.openOffline(new DirectoryDisk(directory.toAbsolutePath()), lock);
     }
 }

@@ -69,10 +69,11 @@ public final class ClusterDiscovery implements PeerEndpoint.Inquiry {
 
     /**
      * A lone member needs no other node to serve, so it first waits for the answers of those in its settings, and of the
-     * cluster that it replaces.
+     * cluster that it replaces. So does a readmitted member.
      */
     public void askBeforeServing() {
-        if (OtherClusters.isLone(plan, self.get())) {
+        if (OtherClusters.isLone(plan, self.get())
+                || standing.get(now -> now.others().mustAskFormerRival())) {
             askAll(_ -> {}).join();
             if (standing.get(now -> now.others().awaitsCallsOfPredecessor())) {
                 var _ = Uninterruptibles.awaitUninterruptibly(stopped, TIME_FOR_CALLS);

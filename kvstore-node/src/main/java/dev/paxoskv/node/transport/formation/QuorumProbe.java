@@ -53,8 +53,9 @@ public final class QuorumProbe {
      * What the addresses have answered.
      *
      * @param rejecting the addresses at which something listens that gives no answer, usually because it needs a certificate
+     * @param silent the addresses that neither answer nor refuse, as those of a paused or cut-off machine
      */
-    public record Result(List<Serving> serving, Set<String> rejecting) {}
+    public record Result(List<Serving> serving, Set<String> rejecting, Set<String> silent) {}
 
     private record Question(String address, CompletableFuture<Introduction> answer) {}
 
@@ -94,6 +95,7 @@ public final class QuorumProbe {
         List<Serving> serving = new ArrayList<>();
         Set<String> answering = new TreeSet<>();
         Set<String> rejecting = new TreeSet<>();
+        Set<String> silent = new TreeSet<>();
         for (Question question : questions) {
             try {
                 Introduction answer = question.answer().join();
@@ -105,21 +107,23 @@ public final class QuorumProbe {
                     serving.add(new Serving(question.address(), answer, theirs));
                 }
             } catch (CompletionException failure) {
-                if (!isUnreachable(failure)) {
+                if (Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                    silent.add(question.address());
+                } else if (!isUnreachable(failure)) {
                     rejecting.add(question.address());
                 }
             }
         }
         rejecting.removeAll(answering);
-        return new Result(serving, rejecting);
+        silent.removeAll(answering);
+        return new Result(serving, rejecting, silent);
     }
 
     private static boolean isUnreachable(Throwable failure) {
-        return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED
-                || Throwables.getCausalChain(failure).stream()
-                        .anyMatch(cause -> cause instanceof ConnectException
-                                || cause instanceof NoRouteToHostException
-                                || cause instanceof UnknownHostException
-                                || cause instanceof IllegalArgumentException);
+        return Throwables.getCausalChain(failure).stream()
+                .anyMatch(cause -> cause instanceof ConnectException
+                        || cause instanceof NoRouteToHostException
+                        || cause instanceof UnknownHostException
+                        || cause instanceof IllegalArgumentException);
     }
 }

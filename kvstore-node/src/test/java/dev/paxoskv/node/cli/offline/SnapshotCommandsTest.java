@@ -13,6 +13,7 @@ import dev.paxoskv.node.codec.StandingCodec;
 import dev.paxoskv.node.paxos.formation.JournalMark;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Standing;
+import dev.paxoskv.node.recovery.KeptData;
 import dev.paxoskv.node.replica.SnapshotHandle;
 import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotStream;
@@ -348,6 +349,8 @@ class SnapshotCommandsTest {
         assertThat(replaced(data, json(run))).isEqualTo(expected);
         assertThat(run.errors()).doesNotContain("does not stop");
         assertThat(data.resolve("before-recovery-1").resolve(HistoryFile.NAME)).exists();
+        CommandLineRun dump = run(List.of("log", "dump", data + "/before-recovery-1"));
+        assertThat(dump.exitCode()).as(dump::errors).isZero();
     }
 
     @Test
@@ -360,6 +363,9 @@ class SnapshotCommandsTest {
                 "--http=host:4000",
                 "--grpc=host:5000",
                 "--replaces=" + CLUSTER);
+        assertThat(KeptData.in(directory.resolve("data")))
+                .extracting(KeptData::role)
+                .containsExactly(KeptData.Role.RESTORED);
         assertThat(run.text()).contains("stop serving");
         assertThat(run.errors()).doesNotContain("--replaces");
     }
@@ -414,6 +420,8 @@ class SnapshotCommandsTest {
 
         List<String> inspect = List.of("recover", "--dry-run", "-ojson", "--data-dir", data.toString());
         assertThat(json(run(inspect)).required("rolled_back").asBoolean()).isTrue();
+        assertThat(run(List.of("recover", "--dry-run", "--data-dir=" + data)).text())
+                .contains("was rolled back");
         assertThat(run(readmit).errors()).contains("was rolled back", "--force", "paxoskv member remove " + member);
         assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.ERROR);
         assertThat(run(readmit, "--force").exitCode()).isEqualTo(ExitCode.OK);
@@ -443,7 +451,7 @@ class SnapshotCommandsTest {
         assertThat(held.path("last_index").asLong())
                 .isGreaterThanOrEqualTo(founded.path("log_index").asLong());
         assertThat(held.path("removed").asBoolean(true)).isFalse();
-        assertThat(data.resolve("before-recovery-1")).doesNotExist();
+        assertThat(KeptData.in(data)).isEmpty();
 
         Path unused = Files.createDirectory(directory.resolve("unused"));
         assertThat(json(run(List.of("recover", "--data-dir", unused.toString(), "--dry-run"), "-o", "json"))

@@ -8,7 +8,7 @@ import java.util.Collection;
 /** Tells administrators why a node is out, and what to do. Any directory may have the only copy of a write, so none is deleted. */
 public final class Advice {
     private static final String REJOIN = "move its directory aside, start it with an empty data directory (with"
-            + " --join, or --initial-cluster-state=existing), and add it with 'paxoskv member add'";
+            + " --join, or --initial-cluster-state=existing), and add it with 'paxoskv member add' (with --voter for a voter)";
     private static final String WITHOUT_QUORUM =
             " Only if 'paxoskv diagnose' with the endpoints of all members finds no quorum,"
                     + " stop them, and run 'paxoskv recover' on the one whose data you want to keep";
@@ -115,7 +115,7 @@ public final class Advice {
                         + " one that serves, or else one that clients have written to, or else any."
                         + " Stop all other nodes, move their data directories aside, and start"
                         + " them with empty ones (with --join, or --initial-cluster-state=existing). When all of them run,"
-                        + " add each with 'paxoskv member add'." + READMIT
+                        + " add each with 'paxoskv member add' (with --voter for a voter)." + READMIT
                 : found + ", which serves and expects this node. To join it, first stop this node, then run"
                         + " 'paxoskv member remove' there if it lists this node, " + REJOIN
                         + ". To replace it, stop its members and this node, and run 'paxoskv recover --data-dir DIR --replaces "
@@ -139,7 +139,7 @@ public final class Advice {
     }
 
     static String predecessorServes(String address, ClusterId cluster) {
-        return "this node was recovered or restored to replace cluster " + cluster
+        return "this node was meant to replace cluster " + cluster
                 + ", but that cluster still serves at "
                 + address + ". So this node is a second cluster, and rejects requests. To make it a member of the"
                 + " cluster that serves, first stop this node, then run 'paxoskv member remove' there if it lists this"

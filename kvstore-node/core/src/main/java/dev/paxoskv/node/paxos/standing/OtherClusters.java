@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A node that was created to replace a cluster first asks that cluster's members. If one of them serves, the quorum is not
- * lost, so this node gives way, and never {@linkplain #declared declares} the replacement.
+ * lost, so this node gives way, and never {@linkplain #declared declares} the replacement. A readmission turns a
+ * replacement around: the readmitted node replaces its rival in the same way.
  *
  * <p>A claim that may be outdated is <em>provisional</em>: each answer is judged anew, and silence ends it. A proven one lasts
  * while the other cluster exists. Not thread-safe.
@@ -72,8 +73,13 @@ public final class OtherClusters {
      * The cluster that this one replaces.
      *
      * @param addresses the peer addresses of its other members, as far as the recovered or restored data lists them
+     * @param byReadmission whether an administrator has readmitted this node against that cluster
      */
-    public record Predecessor(ClusterId cluster, List<String> addresses) {}
+    public record Predecessor(ClusterId cluster, List<String> addresses, boolean byReadmission) {
+        public Predecessor(ClusterId cluster, List<String> addresses) {
+            this(cluster, addresses, false);
+        }
+    }
 
     /** A rival, the round in which it was last heard, and its members that have made the claim. */
     private record Claim(Rival rival, long round, List<MemberId> witnesses) {
@@ -86,7 +92,7 @@ public final class OtherClusters {
      * What outlives a process.
      *
      * @param ignored the clusters beside which an administrator has told this node to serve
-     * @param served whether this node was ever ready, so that it may have writes of its own
+     * @param served whether this node was ready since its creation or readmission, so that it may have writes of its own
      */
     public record State(
             List<Rival> rivals,
@@ -98,12 +104,22 @@ public final class OtherClusters {
             return Optional.ofNullable(predecessor).map(Predecessor::cluster);
         }
 
-        /** The predecessor is not ignored, so that the next start asks it again. */
-        State ignoringAll() {
-            Stream<ClusterId> met = rivals.stream()
-                    .map(Rival::cluster)
-                    .filter(each -> !replaced().equals(Optional.of(each)));
-            return new State(List.of(), Stream.concat(ignored.stream(), met).toList(), predecessor, served);
+        /** The first rival becomes the predecessor, which the next start asks again. All other known clusters are ignored. */
+        State readmitted() {
+            if (rivals.isEmpty()) {
+                return this;
+            }
+            Rival first = rivals.getFirst();
+            Predecessor next = predecessor != null && predecessor.cluster().equals(first.cluster())
+                    ? predecessor
+                    : new Predecessor(first.cluster(), first.addresses(), true);
+            List<ClusterId> others = Stream.of(
+                            ignored.stream(), rivals.stream().map(Rival::cluster), replaced().stream())
+                    .flatMap(clusters -> clusters)
+                    .filter(each -> !each.equals(first.cluster()))
+                    .distinct()
+                    .toList();
+            return new State(List.of(), others, next, false);
         }
     }
 
@@ -127,6 +143,11 @@ public final class OtherClusters {
     /** The addresses to ask before this node declares a replacement. */
     public List<String> addressesOfPredecessor() {
         return predecessor == null || declares ? List.of() : predecessor.addresses();
+    }
+
+    /** Whether this node was readmitted, and has not yet asked whether its rival still serves. */
+    public boolean mustAskFormerRival() {
+        return predecessor != null && predecessor.byReadmission() && !declares;
     }
 
     /** Whether the cluster to replace may have members that this node cannot ask, so that it must wait for their calls. */
@@ -196,7 +217,7 @@ public final class OtherClusters {
             claims.replaceAll(claim -> claim.rival().isProvisional() ? claim.without(address) : claim);
         } else if (theirs == null
                 || theirs.genesis().equals(own.genesis())
-                || isOverruled(theirs.genesis().cluster())) {
+                || (isOverruled(theirs.genesis().cluster()) && !isReversed(own, theirs, answer))) {
             forget(address);
         } else {
             judge(new Meeting(plan, self, own, address, answer, theirs), hasQuorum || self.serves());
@@ -204,15 +225,28 @@ public final class OtherClusters {
         claims.removeIf(claim -> claim.rival().addresses().isEmpty());
     }
 
-    boolean isOverruled(ClusterId cluster) {
+    /** The cluster that this one was created to replace can declare the opposite only after a readmission, which is later. */
+    private boolean isReversed(Membership own, Membership theirs, Introduction answer) {
+        return predecessor != null
+                && !predecessor.byReadmission()
+                && predecessor.cluster().equals(theirs.genesis().cluster())
+                && own.genesis().cluster().equals(answer.replaced());
+    }
+
+    private boolean isOverruled(ClusterId cluster) {
         return (declares && isPredecessor(cluster)) || ignored.contains(cluster);
     }
 
-    /** Whether this node may have acknowledged writes after that cluster was created, so that its data must stay in place. */
-    boolean metWhileServing(ClusterId cluster) {
-        return claims.stream()
-                .map(Claim::rival)
-                .anyMatch(each -> each.cluster().equals(cluster) && each.metWhileServing());
+    /**
+     * The data must stay in place if an administrator has chosen it over that cluster, or if this node may have acknowledged
+     * writes after that cluster was created.
+     */
+    boolean mayGiveUpDataFor(ClusterId cluster) {
+        return !isPredecessor(cluster)
+                && !ignored.contains(cluster)
+                && claims.stream()
+                        .map(Claim::rival)
+                        .noneMatch(each -> each.cluster().equals(cluster) && each.metWhileServing());
     }
 
     private void forget(String address) {
@@ -229,8 +263,12 @@ public final class OtherClusters {
         boolean isLone = isLone(meeting.plan(), meeting.self());
         // no answer refutes a proof: only a first member knows which cluster it replaces, and to remove a member
         // that has lost its disk must not put the empty store at its address into service
-        Optional<Rival> found = known.filter(rival -> !rival.isProvisional())
-                .or(() -> isLone ? againstLone(meeting, witnesses) : againstMember(meeting, hasQuorum));
+        Optional<Rival> found = known.filter(rival -> !rival.isProvisional()).or(() -> {
+            if (isPredecessor(meeting.cluster())) {
+                return againstPredecessor(meeting);
+            }
+            return isLone ? againstLone(meeting, witnesses) : againstMember(meeting, hasQuorum);
+        });
 
         forget(meeting.address());
         boolean speaksForAll = isLone && meeting.answer().serves();
@@ -248,6 +286,16 @@ public final class OtherClusters {
             List<String> addresses = isLone ? meeting.theirAddresses() : meeting.theirStartedAddresses();
             claims.add(place, new Claim(rival.at(addresses), round, witnesses));
         }
+    }
+
+    /** The claim is a proof, because one that lapses would replace them at their next restart. */
+    private static Optional<Rival> againstPredecessor(Meeting meeting) {
+        boolean sharesAddress = meeting.hasMemberAtOwnAddress()
+                || meeting.isInPlaceOfMember()
+                || (meeting.isInOwnSettings() && meeting.hasThisNodeInSettings());
+        return meeting.answer().serves() && sharesAddress
+                ? Optional.of(meeting.rival(Advice.predecessorServes(meeting.address(), meeting.cluster()), false))
+                : Optional.empty();
     }
 
     private Optional<Rival> againstMember(Meeting meeting, boolean hasQuorum) {
@@ -270,14 +318,6 @@ public final class OtherClusters {
     /** Any one node may have missed a removal, even one that serves after a pause. A majority has not. */
     private Optional<Rival> againstLone(Meeting meeting, List<MemberId> witnesses) {
         boolean serves = meeting.answer().serves();
-        if (isPredecessor(meeting.cluster())) {
-            // a proof, because a claim that lapses would replace them at their next restart
-            boolean expectsThisNode =
-                    meeting.hasMemberAtOwnAddress() || (meeting.isInOwnSettings() && meeting.hasThisNodeInSettings());
-            return serves && expectsThisNode
-                    ? Optional.of(meeting.rival(Advice.predecessorServes(meeting.address(), meeting.cluster()), false))
-                    : Optional.empty();
-        }
         boolean isProven = serves && meeting.theirs().latest().isMajority(witnesses);
         if (!meeting.own().genesis().isRestored()) {
             return meeting.memberInOwnPlace()

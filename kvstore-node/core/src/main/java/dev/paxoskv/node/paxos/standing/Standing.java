@@ -87,7 +87,7 @@ public final class Standing {
                             ? new Comparison.State(comparison.digests(), comparison.completeAfter(), new TreeMap<>())
                             : comparison,
                     cause == Cause.DIVERGED ? ContentComparison.State.EMPTY : content,
-                    cause == Cause.SECOND_CLUSTER ? others.ignoringAll() : others,
+                    cause == Cause.SECOND_CLUSTER ? others.readmitted() : others,
                     retired,
                     cause == Cause.OTHER_ADDRESS ? "" : displacement);
         }
@@ -204,8 +204,7 @@ public final class Standing {
         return theirs != null
                 && answer.serves()
                 && verdict().isOutFor(Cause.SECOND_CLUSTER)
-                && !others.isOverruled(theirs.genesis().cluster())
-                && !others.metWhileServing(theirs.genesis().cluster())
+                && others.mayGiveUpDataFor(theirs.genesis().cluster())
                 && new Meeting(plan, own, Objects.requireNonNull(own.membership()), address, answer, theirs).invites();
     }
 

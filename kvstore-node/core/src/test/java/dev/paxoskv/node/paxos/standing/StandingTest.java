@@ -312,6 +312,42 @@ class StandingTest {
     }
 
     @Test
+    void aRecoveredNodeGivesWayToMembersThatWereReadmittedWhileItWasOff() {
+        Node recovered = lone(1, 2).replacingOld().serving();
+        recovered.member.standing.others().serves();
+        Node old = new Node(2, 2, OLD);
+        assertThat(old.ask(recovered)).isPresent();
+        old.member.readmit();
+        assertThat(old.member.standing.others().mustAskFormerRival()).isTrue();
+        old.afterAsking().serving().member.standing.others().serves();
+
+        recovered.member.restart();
+        old.member.restart();
+        assertThat(old.ask(recovered)).isEmpty();
+        assertThat(recovered.ask(old)).contains(Cause.SECOND_CLUSTER);
+    }
+
+    @Test
+    void aReadmittedMemberStaysOutIfItsRivalStillServes() {
+        Node recovered = lone(1, 2).replacingOld().serving();
+        Node old = new Node(2, 2, OLD);
+        assertThat(old.ask(recovered)).isPresent();
+        old.member.readmit();
+        assertThat(old.ask(recovered)).contains(Cause.SECOND_CLUSTER);
+        assertThat(recovered.ask(old.afterAsking().serving())).isEmpty();
+    }
+
+    @Test
+    void aRestoredNodeThatIsReadmittedStaysOutIfTheOldClusterStillServes() {
+        Node restored = lone(1, 2, 2, 3);
+        Node old = new Node(2, 2, OLD).serving();
+        assertThat(restored.ask(old)).isPresent();
+        restored.member.readmit();
+        assertThat(restored.ask(old)).contains(Cause.SECOND_CLUSTER);
+        assertThat(old.ask(restored.afterAsking())).isEmpty();
+    }
+
+    @Test
     void aCopyWithoutFilesDoesNotAdviseToRemoveItsOriginal() {
         Standing standing = new Node(2, 2, OLD).member.standing;
         standing.misses("journal");
