@@ -57,7 +57,8 @@ class Machine:
 def command_line(system: System, files: Path, ports: Iterable[int], init: str) -> list[str]:
     forwards = "".join(f",hostfwd=tcp:127.0.0.1:{port}-:{port}" for port in ports)
     # QEMU takes the first accelerator that works.
-    accelerators = ["kvm", "tcg"] if os.access("/dev/kvm", os.R_OK | os.W_OK) else ["tcg"]
+    uses_kvm = os.access("/dev/kvm", os.R_OK | os.W_OK) and not os.environ.get("NO_KVM")
+    accelerators = ["kvm", "tcg"] if uses_kvm else ["tcg"]
     return [
         *"qemu-system-x86_64 -nodefaults -display none -no-reboot -cpu max -smp 2 -m 4G".split(),
         *(word for name in accelerators for word in ("-accel", name)),
