@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 
 /** Grows a cluster from one member, and then alternates between the actions of an administrator and repairs. */
@@ -67,7 +66,12 @@ final class AdminCampaign {
         if (random.nextInt(3) == 0 && !now.out().isEmpty()) {
             now = tryARestart(now.out().getFirst().machine());
         }
-        Said advising = adviserBesideAQuorum(now).orElse(null);
+        Said advising = now.hasQuorum()
+                ? now.out().stream()
+                        .filter(node -> !AdvisedCommand.in(node.detail()).isEmpty())
+                        .findFirst()
+                        .orElse(null)
+                : null;
         if (advising != null) {
             now = obey(advising, advising.machine(), false);
         }
@@ -110,21 +114,6 @@ final class AdminCampaign {
             case DISASTER -> true;
         });
         return now;
-    }
-
-    /**
-     * Finds a node that is out, and advises a command that concerns the cluster that serves. After two mistakes, a node can be
-     * out because of a third cluster without a quorum, and then no command has a reason to refuse.
-     */
-    private static Optional<Said> adviserBesideAQuorum(Situation now) {
-        if (!now.hasQuorum()) {
-            return Optional.empty();
-        }
-        String serving = now.in().getFirst().cluster();
-        return now.out().stream()
-                .filter(node -> node.cluster().equals(serving) || node.detail().contains(serving))
-                .filter(node -> !AdvisedCommand.in(node.detail()).isEmpty())
-                .findFirst();
     }
 
     /** Runs the commands of a node's advice on a machine, while a quorum serves. That must cost the others nothing. */

@@ -147,6 +147,12 @@ public final class Advice {
                 + " stop all its members and this node, and run 'paxoskv readmit --force' on this node's directory";
     }
 
+    static String servesInPlaceOfRival(String address, ClusterId cluster) {
+        return "this node belongs to a second cluster, and rejects requests: it was readmitted, but cluster " + cluster
+                + " serves at " + address + ", an address of the cluster that had excluded it. To join the one that"
+                + " serves, stop this node, " + REJOIN + "." + READMIT;
+    }
+
     static String leftOver(String address, ClusterId cluster) {
         return "this node belongs to a second cluster, and rejects requests: it reaches no quorum, and the restored cluster "
                 + cluster + " serves at " + address + ". To join that one, stop this node, " + REJOIN

@@ -3,6 +3,7 @@ package dev.paxoskv.node.paxos.standing;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
+import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -267,6 +268,10 @@ public final class OtherClusters {
             if (isPredecessor(meeting.cluster())) {
                 return againstPredecessor(meeting);
             }
+            if (servesInPlaceOfFormerRival(meeting)) {
+                return Optional.of(
+                        meeting.rival(Advice.servesInPlaceOfRival(meeting.address(), meeting.cluster()), false));
+            }
             return isLone ? againstLone(meeting, witnesses) : againstMember(meeting, hasQuorum);
         });
 
@@ -286,6 +291,13 @@ public final class OtherClusters {
             List<String> addresses = isLone ? meeting.theirAddresses() : meeting.theirStartedAddresses();
             claims.add(place, new Claim(rival.at(addresses), round, witnesses));
         }
+    }
+
+    /** A readmission assumes that clients find nothing at the rival's addresses, but a restore may have taken one. */
+    private boolean servesInPlaceOfFormerRival(Meeting meeting) {
+        return mustAskFormerRival()
+                && meeting.answer().serves()
+                && addressesOfPredecessor().stream().anyMatch(each -> ListedPeer.same(each, meeting.address()));
     }
 
     /** The claim is a proof, because one that lapses would replace them at their next restart. */

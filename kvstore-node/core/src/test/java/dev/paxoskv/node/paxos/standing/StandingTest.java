@@ -348,6 +348,20 @@ class StandingTest {
     }
 
     @Test
+    void aReadmittedNodeStaysOutIfAThirdClusterServesAtAnAddressOfItsRival() {
+        Node node = lone(1, 2, 2, 3);
+        assertThat(node.ask(new Node(2, 2, OLD).serving())).isPresent();
+        node.member.readmit();
+        Node third = new Node(13, 3, cluster(77, new Configuration(9, List.of(voter(13, 3)))));
+
+        assertThat(node.ask(third)).as("while it does not serve").isEmpty();
+        assertThat(node.findAt(4, third.serving())).as("at another address").isEmpty();
+        assertThat(node.ask(third)).contains(Cause.SECOND_CLUSTER);
+        node.member.readmit();
+        assertThat(node.ask(third)).as("an unrelated cluster can be overruled").isEmpty();
+    }
+
+    @Test
     void aCopyWithoutFilesDoesNotAdviseToRemoveItsOriginal() {
         Standing standing = new Node(2, 2, OLD).member.standing;
         standing.misses("journal");
