@@ -1,4 +1,4 @@
-"""The health rules of Flux, and those of the manual for Argo CD, judge resources that the operator keeps."""
+"""The health rules of Flux, and those of deploy/argocd for Argo CD, judge resources that the operator keeps."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from .store import Store
 
 def health(kube: Kube, resource: str) -> str:
     """The verdict of Flux, and that of Argo CD."""
-    page = (ROOT / "src-docs/operations/kubernetes-clusters.md").read_text()
-    (rule,) = re.findall(rf"health\.paxoskv\.dev_{json.loads(resource)['kind']}: \|\n((?:    .*\n)+)", page)
+    rules = (ROOT / "deploy/argocd/health-rules.yaml").read_text()
+    (rule,) = re.findall(rf"health\.paxoskv\.dev_{json.loads(resource)['kind']}: \|\n((?:    .*\n)+)", rules)
     return kube.run(program("gitops-health"), rule, stdin=resource).strip()
 
 

@@ -31,7 +31,7 @@ def as_admin(kube: Kube, service: str, *arguments: str) -> str:
 
 
 def namespace_with_keys(site: Site, bucket: str) -> Kube:
-    page = (ROOT / "src-docs/operations/kubernetes-backups.md").read_text()
+    page = (ROOT / "src-docs/operations/object-storage.md").read_text()
     policy = page.split("```json")[1].split("```")[0].replace("BUCKET", bucket)
     form = ("--data", "Action=AssumeRole&Version=2011-06-15", "--data-urlencode", f"Policy={policy}")
     answer = ElementTree.fromstring(as_admin(site.kube, "sts", *form, f"{URL}/"))

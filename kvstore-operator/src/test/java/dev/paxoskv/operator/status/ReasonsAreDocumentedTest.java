@@ -25,7 +25,11 @@ class ReasonsAreDocumentedTest {
 
     private static final Pattern WORD = Pattern.compile("\"([A-Z][a-z]+[A-Za-z]*)\"");
     private static final Pattern REJECTION = Pattern.compile("new Rejection\\(\\s*\"([A-Za-z]+)\"");
-    private static final Pattern DOCUMENTED = Pattern.compile("(?m)^\\| (`[A-Za-z]+`(?:, `[A-Za-z]+`)*) \\|");
+
+    /** The first column of a table, or a heading. */
+    private static final Pattern DOCUMENTED =
+            Pattern.compile("(?m)^(?:\\||###) (`[A-Za-z]+`(?:, `[A-Za-z]+`)*)(?: \\||$)");
+
     private static final Pattern QUOTED = Pattern.compile("`([A-Za-z]+)`");
 
     /** Strings in the same format that are not reasons of the operator: types and values of conditions, and others. */
