@@ -18,21 +18,48 @@ from paxoskv import Client, OutcomeUnknown
 
 HERE = Path(__file__).resolve().parent
 ENDPOINTS = os.environ.get("TEST_ENDPOINTS", "")
+PAGES = (
+    "how-to/connect-clients.md",
+    "how-to/read-and-write.md",
+    "how-to/transactions.md",
+    "how-to/watch.md",
+    "how-to/recipes.md",
+    "reference/python.md",
+)
 
 
 @unittest.skipUnless(ENDPOINTS, "needs a cluster")
 class ManualTest(unittest.TestCase):
-    def test_each_block_prints_what_its_comments_say(self) -> None:
-        manual = (HERE.parents[2] / "src-docs/reference/python.md").read_text(encoding="utf-8")
+    def run_blocks(self, page: str) -> dict:
+        """Runs each program of a page by itself, and returns the names that the last one has defined."""
+        manual = (HERE.parents[2] / "src-docs" / page).read_text(encoding="utf-8")
         manual = manual.replace("localhost:4000,localhost:4001,localhost:4002", ENDPOINTS)
         manual = manual.replace('"5s"', '"60s"')  # the cluster may be slow
+        recipes = "".join(file.read_text(encoding="utf-8") for file in (HERE.parent / "examples/python").glob("*.py"))
         names: dict = {}
         for block in re.findall(r"(?s)```python\n(.*?)```", manual):
+            if block.startswith("def "):  # a part of a recipe, which the other test runs
+                self.assertIn(block, recipes)
+                continue
+            names = {}
             with contextlib.redirect_stdout(io.StringIO()) as output:
                 exec(block, names)
             if expected := re.findall(r"print\(.*\)  # (.*)", block):
                 self.assertEqual(expected, output.getvalue().splitlines(), block)
+        self.assertTrue(names, f"{page} has no program")
+        return names
 
+    def test_each_block_prints_what_its_comments_say(self) -> None:
+        directory = tempfile.TemporaryDirectory()  # for the files that the programs write
+        self.addCleanup(directory.cleanup)
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(directory.name)
+        for page in PAGES:
+            with self.subTest(page):
+                self.run_blocks(page)
+
+    def test_the_safe_retry_survives_a_lost_response(self) -> None:
+        names = self.run_blocks("how-to/exactly-once.md")
         client = names["client"]
         put = client.put
 

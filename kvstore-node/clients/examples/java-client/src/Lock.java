@@ -5,7 +5,14 @@ import dev.paxoskv.client.error.UnknownOutcomeException;
 import java.time.Duration;
 
 /** Writes a key while it holds a lock, and prints the fencing token for other systems. */
-final class Lock {
+public final class Lock {
+    public static void main(String[] arguments) throws InterruptedException {
+        String endpoints = "localhost:4000,localhost:4001,localhost:4002";
+        try (PaxosKvClient kv = PaxosKvClient.builder(endpoints).build()) {
+            run(kv);
+        }
+    }
+
     static void run(PaxosKvClient kv) throws InterruptedException {
         try (FencedLock lock = kv.tryLock("locks/report", Duration.ofMinutes(5)).orElseThrow()) {
             if (!write(kv, lock)) {
@@ -19,7 +26,11 @@ final class Lock {
     private static boolean write(PaxosKvClient kv, FencedLock lock) {
         while (true) {
             try {
-                return kv.txn().when(lock.fence()).then(Op.put("report", "done")).commit().succeeded();
+                return kv.txn()
+                        .when(lock.fence())
+                        .then(Op.put("report", "done"))
+                        .commit()
+                        .succeeded();
             } catch (UnknownOutcomeException e) {
                 // A retry is safe here: it writes the same value, and the fence stops a late write.
                 lock.lease().requireValid();

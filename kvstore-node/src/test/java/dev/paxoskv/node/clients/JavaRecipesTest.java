@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -20,11 +22,29 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compiles the Java recipes, which belong to no module. */
+/** Compiles the Java recipes and the examples of the manual, which belong to no module. */
 class JavaRecipesTest {
     private static final Path EXAMPLES = Path.of("clients", "examples");
+    private static final Path MANUAL = Path.of("..", "src-docs");
+    private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
+    private static final Pattern PROGRAM = Pattern.compile("public final class (\\w+)");
+
+    /** A class around statements that use the client {@code kv}. */
+    private static final String STATEMENTS = """
+            import dev.paxoskv.client.*;
+            import dev.paxoskv.client.error.*;
+            import dev.paxoskv.client.model.*;
+            import java.nio.file.Path;
+
+            class %s {
+                void run(PaxosKvClient kv) {
+                    %s
+                }
+            }
+            """;
 
     @Test
     void theRecipesNeedOnlyTheClientAndJava17(@TempDir Path classes) throws IOException {
@@ -41,26 +61,68 @@ class JavaRecipesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Cache", "Changes", "Lock", "Observer", "Registration", "Retry"})
-    void theManualShowsTheCodeThatIsTested(String recipe) throws IOException {
+    @CsvSource({
+        "Cache, watch.md",
+        "Changes, watch.md",
+        "Election, recipes.md",
+        "Observer, recipes.md",
+        "Registration, recipes.md",
+        "Retry, exactly-once.md"
+    })
+    void theManualShowsTheCodeThatIsTested(String recipe, String page) throws IOException {
         String source = Files.readString(EXAMPLES.resolve("java-client/src/" + recipe + ".java"));
         String methods = source.substring(source.indexOf("    static "), source.lastIndexOf('}'));
 
-        assertThat(Files.readString(Path.of("../src-docs/reference/java.md"))).contains(methods.indent(-4));
+        assertThat(Files.readString(MANUAL.resolve("how-to").resolve(page))).contains(methods.indent(-4));
+    }
+
+    @Test
+    void theManualShowsTheWholeProgramWithALock() throws IOException {
+        assertThat(Files.readString(MANUAL.resolve("how-to/recipes.md")))
+                .contains(Files.readString(EXAMPLES.resolve("java-client/src/Lock.java")));
+    }
+
+    /** Compiles the programs and statements of a page. Its static methods are parts of the recipes. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "how-to/read-and-write.md",
+                "how-to/transactions.md",
+                "how-to/recipes.md",
+                "how-to/exactly-once.md",
+                "reference/java.md"
+            })
+    void theExamplesOfTheManualCompile(String page, @TempDir Path sources, @TempDir Path classes) throws IOException {
+        Matcher block = JAVA_BLOCK.matcher(Files.readString(MANUAL.resolve(page)));
+        while (block.find()) {
+            String code = block.group(1);
+            Matcher program = PROGRAM.matcher(code);
+            if (program.find()) {
+                Files.writeString(sources.resolve(program.group(1) + ".java"), code);
+            } else if (!code.startsWith("static ")) {
+                String name = "Block" + block.start();
+                Files.writeString(sources.resolve(name + ".java"), STATEMENTS.formatted(name, code));
+            }
+        }
+
+        compile(sources, "17", clientLibraries(), classes);
     }
 
     /** Returns the class path of the recipes. */
     static String compileForClient(Path classes) throws IOException {
-        String libraries = Stream.of(
-                        PaxosKvClient.class, JsonNode.class, JsonFactory.class, JsonAlias.class, Nullable.class)
+        String libraries = clientLibraries();
+        compile(EXAMPLES.resolve("java-client/src"), "17", libraries, classes);
+        return classes + File.pathSeparator + libraries;
+    }
+
+    private static String clientLibraries() {
+        return Stream.of(PaxosKvClient.class, JsonNode.class, JsonFactory.class, JsonAlias.class, Nullable.class)
                 .map(type -> Path.of(URI.create(type.getProtectionDomain()
                                 .getCodeSource()
                                 .getLocation()
                                 .toString()))
                         .toString())
                 .collect(Collectors.joining(File.pathSeparator));
-        compile(EXAMPLES.resolve("java-client/src"), "17", libraries, classes);
-        return classes + File.pathSeparator + libraries;
     }
 
     private static void compile(Path sources, String release, String libraries, Path classes) throws IOException {
