@@ -26,11 +26,7 @@ public final class Lock {
     private static boolean write(PaxosKvClient kv, FencedLock lock) {
         while (true) {
             try {
-                return kv.txn()
-                        .when(lock.fence())
-                        .then(Op.put("report", "done"))
-                        .commit()
-                        .succeeded();
+                return kv.txn().when(lock.fence()).then(Op.put("report", "done")).commit().succeeded();
             } catch (UnknownOutcomeException e) {
                 // A retry is safe here: it writes the same value, and the fence stops a late write.
                 lock.lease().requireValid();
