@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdFieldsIT {
-    private static final Path REFERENCE = Path.of("../src-docs/reference/grpc.md");
+    private static final Path REFERENCE = Path.of("../src-docs/reference/etcd-differences.md");
     private static final String SECTION = "## Fields that stay empty";
 
     /** etcd's metrics have a line for each method, also before its first call. */
