@@ -6,5 +6,5 @@ at_exit=delete_data
 cluster=$(paxoskv recover --data-dir data/n2 --dry-run -o json | jq --raw-output .cluster_id)
 
 paxoskv() {
-  command paxoskv "${@/5f3e2d1c0b0a0908/$cluster}"
+  command paxoskv "${@/290e6f34f9d693d2/$cluster}"
 }

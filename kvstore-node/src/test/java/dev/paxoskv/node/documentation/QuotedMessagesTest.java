@@ -3,11 +3,15 @@ package dev.paxoskv.node.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.architecture.MainCode;
+import dev.paxoskv.node.paxos.model.ChangeOutcome;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the troubleshooting page quotes messages as the program prints them, so that users find them. */
@@ -26,9 +30,8 @@ class QuotedMessagesTest {
             "authentication handshake failed",
             "error reading server preface",
             "stream terminated by RST_STREAM",
-            "is unhealthy: failed to commit proposal",
+            "is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE",
             "expired or revoked",
-            "Active Alarm(s): NOSPACE",
             "Failed to connect to",
             "Couldn't connect to server",
             "error reading from server: read tcp",
@@ -70,7 +73,16 @@ class QuotedMessagesTest {
         String messages = sources() + Files.readString(BUILD_SCRIPT) + String.join("\n", FOREIGN_MESSAGES);
         List<String> quoted = quotedParts();
         assertThat(quoted).hasSizeGreaterThan(50);
-        assertThat(quoted).filteredOn(part -> !messages.contains(part)).isEmpty();
+        assertThat(quoted)
+                .filteredOn(part -> !messages.contains(part) && !restCodes().contains(part))
+                .isEmpty();
+    }
+
+    /** Returns the error codes of REST that are no literals, because they are the names of constants. */
+    private static List<String> restCodes() {
+        return Stream.<Enum<?>>concat(Stream.of(ErrorCode.values()), Stream.of(ChangeOutcome.Reason.values()))
+                .map(code -> code.name().toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     private static List<String> quotedParts() throws IOException {
