@@ -1,27 +1,16 @@
-# Three servers, node-1 to node-3. The third one has lost its disk.
-use_own_data
-
-# Each node listens only on the address of its own server, so that all can use the same ports.
-paxoskv() {
-  local all="$*"
-  local server=${all#node *--peer-addr node-}
-  if [ "$server" = "$all" ]; then
-    command paxoskv "$@"
-  else
-    PAXOSKV_LISTEN=127.0.1.${server%%:*} command paxoskv "$@"
-  fi
-}
-
-cat > servers.json <<'JSON'
-[{"data": "data/n1", "rpc": "node-1:3000"},
- {"data": "data/n2", "rpc": "node-2:3000"},
- {"data": "data/n3", "rpc": "node-3:3000"}]
-JSON
-for server in 1 2 3; do
-  paxoskv node --cluster servers.json --index $((server - 1)) --peer-addr node-$server:3000 > node-$server.log 2>&1 &
-done
-for server in 1 2 3; do
-  await_ready http://node-$server:4000
-done
+# shellcheck shell=bash
+# Three servers with TLS. The third one has lost its disk.
+# shellcheck source=/dev/null disable=SC2154 # functions.sh sets documentation, and servers.sh sets workspace
+source "$documentation/servers.sh"
+prepare_admin_machine
+start_three_servers
 kill -9 -- -$!
-rm -rf data/n3
+rm -rf "$workspace/data/n3"
+
+# The reader starts the service on a server before adding it.
+paxoskv() {
+  if [[ "$*" =~ ^member\ add\ https://n([0-9]) ]]; then
+    start_server "${BASH_REMATCH[1]}"
+  fi
+  command paxoskv "$@"
+}

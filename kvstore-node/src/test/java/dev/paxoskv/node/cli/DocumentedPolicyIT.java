@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs each command that uses a bucket with the policy of the manual, which must have no right too few or too many. */
 @Tag("full")
 class DocumentedPolicyIT {
-    private static final Path PAGE = Path.of("../src-docs/operations/kubernetes-backups.md");
+    private static final Path PAGE = Path.of("../src-docs/operations/object-storage.md");
     private static final String ARCHIVE = "s3://backups/archive";
     private static final String NEW_NODE = "--name r --peer 127.0.0.1:1 --http 127.0.0.1:2 --grpc 127.0.0.1:3";
 

@@ -48,10 +48,11 @@ class DocumentedCommandsIT {
      */
     private static final List<String> LAST = List.of(
             "src-docs/get-started/local-cluster.md",
-            "src-docs/operations/backup-and-restore.md",
             "src-docs/operations/inspect-the-log.md",
             "src-docs/operations/quorum-loss.md",
+            "src-docs/operations/install-on-servers.md",
             "src-docs/operations/membership.md",
+            "src-docs/operations/point-in-time-restore.md",
             "src-docs/operations/second-site.md",
             "src-docs/operations/security.md",
             "src-docs/how-to/undo-a-mistake.md",
