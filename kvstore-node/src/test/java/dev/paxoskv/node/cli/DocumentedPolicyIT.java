@@ -99,6 +99,7 @@ class DocumentedPolicyIT {
         tour.run("""
                 snapshot save s3://backups/one --force --verify
                 snapshot status s3://backups/one
+                snapshot get s3://backups/one app/mode => safe
                 snapshot restore s3://backups/one --data-dir ~/restored-FORMAT %s
                 snapshot export s3://backups/one --format etcd --to s3://backups/etcd.db --force
                 snapshot delete s3://backups/one
