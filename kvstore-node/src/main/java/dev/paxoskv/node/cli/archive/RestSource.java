@@ -180,8 +180,8 @@ final class RestSource implements ArchiveSource, AutoCloseable {
             }
             try (InputStream body = reply.body()) {
                 if (reply.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-                    throw new IOException("it has no route "
-                            + URI.create(call.target()).getPath() + "; is its upgrade still to come?");
+                    throw new IOException(
+                            "it has no route " + URI.create(call.target()).getPath() + "; check that it is upgraded");
                 }
                 Answer answer =
                         new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));

@@ -32,7 +32,7 @@ final class FollowAbortCommand extends TargetCommand {
             Source source = FirstContact.with(etcd, target);
             Stage found = new Cutover(target, source, console.err()::println).abort();
             print(
-                    (found.isFollowing() ? "no attempt was open" : "aborted attempt " + found.attempt())
+                    (found.isFollowing() ? "no cut-over was in progress" : "aborted attempt " + found.attempt())
                             + "; the cluster follows, and has removed its fences from etcd",
                     found.aborted());
             if (found.isCopied()) {

@@ -76,7 +76,7 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
                         .add(tree(Alarm.warning(
                                 "endpoint_failed",
                                 endpoint + " gave no report: " + Survey.reason(endpoint, failure),
-                                "Check that node, or take it off the list of endpoints."))));
+                                "Check that node, or remove it from the list of endpoints."))));
         if (!alarms.isEmpty() && judge.status().health().equals("ok")) {
             json.put("health", "degraded");
         }
@@ -99,7 +99,7 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
                         node.name() + " at " + endpoint + " does not serve: " + text,
                         view.takesPart()
                                 ? "Check the network between this node and the other members, which have a quorum."
-                                : "Use an endpoint that serves, if there is one. The log of the node has more."));
+                                : "Use an endpoint that serves, if there is one. The node's log has details."));
     }
 
     private static JsonNode tree(Alarm alarm) {

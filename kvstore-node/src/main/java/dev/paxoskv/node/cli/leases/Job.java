@@ -82,11 +82,12 @@ final class Job {
             } else if (slow && !stopped && !awaitsBackground) { // it may have started a server
                 warnOnce(
                         said,
-                        "the program has ended; without --wait-for-background, no lock covers the processes",
+                        "the program has ended; without --wait-for-background, the lock is released in spite of the"
+                                + " running processes",
                         left);
                 return;
             } else if (deadline == null && slow) {
-                warnOnce(said, "holding the lock until the end of the processes", left);
+                warnOnce(said, "holding the lock until these processes end:", left);
             }
             pause(slow && !stopped ? RUNNING_LOOK : ENDING_LOOK);
         }

@@ -164,7 +164,7 @@ final class ClusterChanges implements AutoCloseable {
 
     /** Waits until the configuration of this epoch is committed: it is in force, and its voters have all earlier entries. */
     void awaitSettled(long epoch) {
-        await("the change is committed; waiting until it is in force everywhere", () -> {
+        await("the change is committed; waiting until it is in effect on all members", () -> {
             try {
                 ClusterInfo now = confirmed();
                 return now.epoch() >= epoch && now.committed();

@@ -75,7 +75,7 @@ final class FoundedReport {
                 ? "Start a node on it. Then add other nodes with empty data directories: 'paxoskv member add'."
                 : "Start a node on it. When it serves, start the nodes at " + String.join(", ", invited)
                         + " as before, one at a time, and once more if they exit."
-                        + " They set their old data aside, and join.";
+                        + " They move their old data to before-recovery-N, and join.";
     }
 
     private static String text(Origin origin) {

@@ -106,7 +106,7 @@ final class LastValues implements ChangeLog.Reader, Closeable {
         try {
             while (bytes.hasRemaining()) {
                 if (file.read(bytes, place.position() + bytes.position()) < 0) {
-                    throw new EOFException("the temporary file of the values was cut");
+                    throw new EOFException("the temporary file of the values is truncated");
                 }
             }
         } catch (IOException e) {

@@ -74,7 +74,7 @@ final class SnapshotDownload {
         if (round == 0) {
             return;
         }
-        console.err().println("warning: the download broke; starting attempt " + (round + 1) + " of " + ROUNDS);
+        console.err().println("warning: the download failed; starting attempt " + (round + 1) + " of " + ROUNDS);
         try {
             Thread.sleep(Duration.ofSeconds(round - 1L));
         } catch (InterruptedException _) {
