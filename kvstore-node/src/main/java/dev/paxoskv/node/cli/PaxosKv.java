@@ -47,14 +47,14 @@ import picocli.CommandLine.ScopeType;
         exitCodeList = {
             "0:success",
             "1:error; the message says what to do",
-            "2:wrong usage; nothing was sent",
+            "2:invalid options; nothing was sent",
             "3:the key or member does not exist",
             "4:a condition did not hold, compare found differences, or the cluster rejected the change; txn has then run its \"failure\" operations, and revert may have reverted other keys",
             "5:no endpoint could serve the request, the outcome is unknown, or the command timed out"
         },
         footer = {
             "",
-            "The connection options and -o can stand before or after the command.",
+            "You can put the connection options and -o before or after the command.",
             "Aliases: ls for keys and list, set for put, rm and delete for del and remove.",
             "Run 'paxoskv help COMMAND' for details about a command.",
             "Run 'paxoskv help connection' for --endpoints, TLS and logins."

@@ -68,7 +68,7 @@ final class Subcommands {
             new Task(
                     "Read and write keys",
                     List.of("put", "get", "del", "keys", "search", "watch", "txn", "export", "import")),
-            new Task("Look back and undo", List.of("history", "diff", "revert", "compact")),
+            new Task("View history and undo", List.of("history", "diff", "revert", "compact")),
             new Task("Coordinate programs", List.of("lease", "lock", "elect", "holders")),
             new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "compare", "bench")),
             new Task("Run a cluster", List.of("local", "node", "etcd", "member", "leader", "follow")),

@@ -7,10 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv version}. */
-@Command(
-        name = "version",
-        description = "Show the version of this program.",
-        footer = {"", "Example:", "  paxoskv version"})
+@Command(name = "version", description = "Show the version of this program.", footer = """
+                JSON fields: version.
+
+                Examples:
+                  paxoskv version
+                """)
 final class VersionCommand implements Runnable {
     private final Console console;
 

@@ -85,6 +85,20 @@ class CommandTreeTest {
     }
 
     @Test
+    void oneHelpExplainsDecoding() {
+        assertThat(CommandLineRun.of("get", "--help").text()).containsIgnoringWhitespaces("paxoskv help decode");
+        assertThat(CommandLineRun.of("help", "decode").text()).contains("--show-secrets", "not_decoded");
+    }
+
+    @Test
+    void theHelpWrapsParagraphsButNotExamples() {
+        assertThat(CommandLineRun.of("follow", "cutover", "--help").text().lines())
+                .anyMatch(line -> line.contains("--switch 'paxoskv-switch-haproxy") && line.endsWith("/etcd'"))
+                .filteredOn(line -> !line.startsWith("  "))
+                .allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
     void optionsThatOnlyShareANameWithThemAreExplained() {
         assertThat(CommandLineRun.of("bench", "--help").text()).contains("--endpoints=", "--cacert=");
         assertThat(CommandLineRun.of("context", "set", "--help").text()).contains("--endpoints=", "--cacert=");

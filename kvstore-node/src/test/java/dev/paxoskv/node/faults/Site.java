@@ -90,7 +90,7 @@ final class Site implements AutoCloseable {
                 + run.errors().strip());
         assertThat(run.exitCode() == ExitCode.OK
                         || run.errors().contains("Nothing was changed")
-                        || run.errors().contains("still out"))
+                        || run.errors().contains("still excluded"))
                 .as(run::errors)
                 .isTrue();
     }

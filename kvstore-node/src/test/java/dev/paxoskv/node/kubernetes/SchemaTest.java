@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.CommandLines;
 import dev.paxoskv.node.cluster.Commands;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,11 +35,13 @@ class SchemaTest {
     }
 
     @Test
-    void hasTheVersionsOfTheGeneratorAndTheManual() throws IOException {
+    void hasTheVersionsOfTheGeneratorAndTheHelp() throws IOException {
         assertThat(lines("module")).hasSize(4).allSatisfy(module -> {
             assertThat(GENERATOR.resolve("go.mod")).as(ADVICE).content().contains(module[1] + " " + module[2]);
-            assertThat(Path.of("../src-docs/reference/cli.md"))
-                    .content(UTF_8)
+            assertThat(CommandLines.helpTopic("decode")
+                            .getCommandSpec()
+                            .usageMessage()
+                            .footer()[0])
                     .contains("kinds of Kubernetes 1." + module[2].split("\\.", -1)[1]);
         });
     }

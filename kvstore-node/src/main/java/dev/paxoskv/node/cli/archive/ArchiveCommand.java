@@ -9,12 +9,14 @@ import picocli.CommandLine.Command;
         name = "archive",
         description = "Archive every write, see who changed what, and restore any point in time.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Examples:",
-            "  paxoskv archive run s3://backups/archive",
-            "  paxoskv archive log s3://backups/archive --prefix config/ --from -1h"
-        })
+        footer = """
+                Only 'run' and 'retire' need a running cluster. If LOCATION is a snapshot, 'status', 'verify' and \
+                'restore' exit with 1, and name the 'paxoskv snapshot' command to use instead.
+
+                Examples:
+                  paxoskv archive run s3://backups/archive
+                  paxoskv archive log s3://backups/archive --prefix config/ --from -1h
+                """)
 public final class ArchiveCommand {
     private ArchiveCommand() {}
 

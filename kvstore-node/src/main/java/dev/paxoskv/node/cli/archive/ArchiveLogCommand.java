@@ -34,18 +34,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code paxoskv archive log LOCATION}: prints who changed which keys, and when. */
-@Command(
-        name = "log",
-        description = "Print who changed which keys: time, revision, user, request, put or delete, and key.",
-        footer = {
-            "",
-            "The oldest change is first, and tabs separate the fields. The user is - if nobody had logged in.",
-            "The formats wide, json and yaml also have the new values.",
-            "Of a snapshot, it prints the history that was not yet compacted. Unknown fields are -.",
-            "",
-            "Examples:",
-            "  paxoskv archive log s3://backups/archive --prefix config/ --from 10:30 --to 10:45"
-        })
+@Command(name = "log", description = "Print who changed which keys, and when.", footer = """
+                Each line has the time, the revision, the user, the request, 'put' or 'delete', and the key, \
+                separated by tabs. The oldest change is first. The user is '-' if the client had not logged in. The \
+                formats 'wide', 'json' and 'yaml' also have the new values.
+
+                For a snapshot, the command prints the history that was not yet compacted. Times are then exact to a \
+                second, and an unknown field is '-', or is missing in JSON.
+
+                JSON fields: time, revision, user, request, type, key, value. The 'type' is 'put' or 'delete'. With \
+                --admin, there is also the type 'admin', which has the field 'change'. JSON and -o raw have times in \
+                UTC.
+
+                Examples:
+                  paxoskv archive log s3://backups/archive --prefix config/ --from 10:30 --to 10:45
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 final class ArchiveLogCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)

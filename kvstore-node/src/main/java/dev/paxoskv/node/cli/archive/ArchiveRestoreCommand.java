@@ -23,16 +23,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "restore",
         description = "Restore a point in time into an empty data directory, as a new cluster of one node.",
-        footer = {
-            "",
-            "The new cluster has the keys, leases, users and quotas of that point, and a new id. Start a node with the",
-            "directory, then add members with 'paxoskv member add'.",
-            "If the command is interrupted, run it again. With --cluster-id, this is safe even after it completed.",
-            "",
-            "Examples:",
-            "  paxoskv archive restore s3://backups/archive --to 10:41 --data-dir data \\",
-            "      --name n1 --peer node-1:3000 --http node-1:4000 --grpc node-1:5000"
-        })
+        footer = """
+                The new cluster has a new id, and the keys, leases, users and quotas of that point. Start a node \
+                with the directory, and then add members with 'paxoskv member add'.
+
+                If the command is interrupted, run it again. With --cluster-id, this is safe even after it has \
+                completed. The check for --replaces and the JSON fields are those of 'paxoskv snapshot restore'.
+
+                Examples:
+                  paxoskv archive restore s3://backups/archive --to 10:41 --data-dir data \\
+                      --name n1 --peer node-1:3000 --http node-1:4000 --grpc node-1:5000
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 final class ArchiveRestoreCommand implements Callable<Integer> {
     private final Console console;

@@ -21,14 +21,15 @@ import picocli.CommandLine.Mixin;
 /** {@code paxoskv archive retire}: makes all members forget their archiver. */
 @Command(
         name = "retire",
-        description = "End the alarm about an archiver that you have stopped for good.",
-        footer = {
-            "",
-            "The archive stays. The members expect an archiver again as soon as one contacts them.",
-            "",
-            "Examples:",
-            "  paxoskv archive retire"
-        })
+        description = "Clear the alarm about an archiver that you have stopped permanently.",
+        footer = """
+                The archive is not deleted. The members expect an archiver again as soon as one contacts them.
+
+                JSON fields: retired.
+
+                Examples:
+                  paxoskv archive retire
+                """)
 final class ArchiveRetireCommand extends ClientCommand {
     @Mixin
     private Output output = new Output();

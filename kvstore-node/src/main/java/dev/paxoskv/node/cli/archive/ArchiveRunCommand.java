@@ -32,16 +32,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         description = "Write snapshots and every write of the cluster to a directory or an S3 bucket, until stopped.",
-        footer = {
-            "",
-            "The command needs the role root. It follows changes of the members, tries again after failures, and continues",
-            "where an earlier run ended. Two archivers may use the same location.",
-            "For S3, set the variables of the AWS tools, as for 'paxoskv snapshot save'.",
-            "",
-            "Examples:",
-            "  paxoskv archive run archive",
-            "  paxoskv archive run s3://backups/archive --retention 30d --metrics-addr :9090"
-        })
+        footer = """
+                The command needs the role 'root'. It follows membership changes, retries after failures, and \
+                continues where an earlier run ended. Two archivers may use the same location. The command exits \
+                with 0 after Ctrl-C or SIGTERM.
+
+                For S3, set the variables of the AWS tools, as for 'paxoskv snapshot save'.
+
+                Examples:
+                  paxoskv archive run archive
+                  paxoskv archive run s3://backups/archive --retention 30d --metrics-addr :9090
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 final class ArchiveRunCommand implements Callable<Integer> {
     private static final Duration SHORTEST = Duration.ofMinutes(1);
@@ -60,7 +61,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
             names = "--retention",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
-            description = "How long points stay restorable (default: 7d).")
+            description = "How long a point in time stays restorable (default: 7d).")
     private Duration retention = Duration.ofDays(7);
 
     @Option(
@@ -82,7 +83,8 @@ final class ArchiveRunCommand implements Callable<Integer> {
     @Option(
             names = "--metrics-addr",
             paramLabel = "HOST:PORT",
-            description = "Serve /metrics, /status, /healthz and /readyz there, over plain HTTP (default: nowhere).")
+            description = "Serve /metrics, /status, /healthz and /readyz at this address, over plain HTTP (default:"
+                    + " not served).")
     private @Nullable String metricsAddress;
 
     @Mixin

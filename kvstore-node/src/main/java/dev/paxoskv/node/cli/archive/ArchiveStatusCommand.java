@@ -22,16 +22,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv archive status LOCATION}: shows what can be restored, from the names of the files. */
-@Command(
-        name = "status",
-        description = "Show the times that an archive can restore, and its gaps.",
-        footer = {
-            "",
-            "The command does not check the content of the files. For that, use 'paxoskv archive verify'.",
-            "",
-            "Examples:",
-            "  paxoskv archive status s3://backups/archive"
-        })
+@Command(name = "status", description = "Show the times that an archive can restore, and its gaps.", footer = """
+                The command does not check the content of the files. For that, use 'paxoskv archive verify'.
+
+                JSON fields: cluster_id, earliest_time, latest_time, first_revision, first_log_index, \
+                last_log_index, gaps, bytes, snapshots, segments, end_known, start_missing, windows, clock_jumps, \
+                encrypted, key_id.
+
+                - 'end_known' is false if the file 'head' is lost.
+                - 'start_missing' is true if the oldest snapshot is lost.
+                - 'windows' lists the restorable periods, each with its own times and indexes. The 'gap_after' of a \
+                period is 'skipped' if the members had already dropped the log that follows it, 'pending' if that \
+                log is not archived yet, and 'missing' if its segments are lost.
+                - 'clock_jumps' lists the periods in which a clock jumped, each with the times 'from' and 'to'.
+
+                Examples:
+                  paxoskv archive status s3://backups/archive
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 final class ArchiveStatusCommand implements Callable<Integer> {
     private final Console console;

@@ -20,13 +20,14 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "verify",
         description = "Replay a whole archive, and compare its hashes with those that the cluster recorded.",
-        footer = {
-            "",
-            "The exit code is 1 if a file is missing, truncated or changed.",
-            "",
-            "Examples:",
-            "  paxoskv archive verify s3://backups/archive"
-        })
+        footer = """
+                The command exits with 1 if a file is missing, truncated or changed.
+
+                JSON fields: cluster_id, latest_time, snapshots, commands, replay_ms, hashes, gaps, problems.
+
+                Examples:
+                  paxoskv archive verify s3://backups/archive
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 final class ArchiveVerifyCommand implements Callable<Integer> {
     private final Console console;

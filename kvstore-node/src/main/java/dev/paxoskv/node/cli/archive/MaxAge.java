@@ -15,7 +15,8 @@ final class MaxAge {
             names = "--max-age",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
-            description = "Exit with 1 if the newest restorable time is older than this, such as 5m.")
+            description = "Exit with 1 if the newest restorable time is older than this, such as 5m. Without this"
+                    + " option, the command does not notice that the archiver has stopped.")
     private @Nullable Duration limit;
 
     /** Measures the age at the time of the listing, because a replay can take longer than the limit. */

@@ -23,18 +23,34 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code paxoskv bench}: generates load on a cluster and prints throughput and latency. */
-@Command(
-        name = "bench",
-        description = "Measure the throughput and latency of a PaxosKV or etcd cluster.",
-        footer = {
-            "",
-            "Progress goes to standard error, the result to standard output. Exit code 1 if any operation failed.",
-            "Use a warm-up of at least 20 seconds for results that you want to compare: a cold server is slower.",
-            "",
-            "Examples:",
-            "  paxoskv bench --workload mix --clients 256 --server-pids 4711,4712,4713",
-            "  paxoskv bench --target etcd --endpoints localhost:2379 --workload get"
-        })
+@Command(name = "bench", description = "Measure the throughput and latency of a PaxosKV or etcd cluster.", footer = """
+                The workload says what each client does:
+
+                - 'put' writes a key.
+                - 'get' reads a key linearizably.
+                - 'mix' sends 90 percent gets and 10 percent puts.
+                - 'serializable-get' makes a stale read of a key.
+
+                These workloads need '--target etcd':
+
+                - 'compare-and-set' writes a key in a transaction with a condition.
+                - 'range' reads a range of 100 keys.
+                - 'page' reads the first 100 keys of a range that ends with the last key. One operation in 100 is a \
+                put.
+                - 'watch' writes a key, and waits until all watchers have the event.
+                - 'lease' grants a lease, writes a key, sends 8 keepalives, and revokes the lease.
+                - 'lease-grant' grants a lease with a key under 'leased/', and deletes neither.
+
+                For results that you want to compare, omit --operations, and warm up for at least 20 seconds, \
+                because a cold server is slower. Progress goes to standard error, and the result to standard output. \
+                With -o raw, the result is only the operations per second. The command exits with 1 if any operation \
+                failed.
+
+                Examples:
+                  paxoskv bench --clients 4 --warmup 0 --operations 100   # a quick trial
+                  paxoskv bench --workload mix --clients 256 --server-pids 4711,4712,4713
+                  paxoskv bench --target etcd --endpoints localhost:2379 --workload get
+                """)
 public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_CLIENTS = 20_000;
     private static final int MAX_SECONDS = 86_400;
@@ -51,8 +67,8 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--target",
             paramLabel = "KIND",
             defaultValue = "etcd",
-            description = "etcd: etcd v3 over gRPC; rest: PaxosKV's REST v1; etcd-json: etcd's JSON gateway"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "The API: 'etcd' for etcd's gRPC API, 'rest' for PaxosKV's REST API, or 'etcd-json' for"
+                    + " etcd's JSON gateway (default: ${DEFAULT-VALUE}).")
     private String target = "";
 
     @Option(
@@ -70,18 +86,15 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--workload",
             paramLabel = "KIND",
             defaultValue = "put",
-            description = "put, get, mix (90 %% gets), serializable-get, compare-and-set, range (100 keys),"
-                    + " page (100 keys of a range that ends with the last key), watch (puts, each until all watchers have"
-                    + " the event), lease (grant, put, 8 keepalives, revoke), or lease-grant (leases that stay,"
-                    + " each with a key)"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "What each client does; see the list of workloads (default: ${DEFAULT-VALUE}).")
     private String workload = "";
 
     @Option(
             names = "--clients",
             defaultValue = "64",
             paramLabel = "N",
-            description = "Clients, each with one request in flight (default: ${DEFAULT-VALUE}).")
+            description = "The number of clients, up to 20,000. Each has one request in flight (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int clients;
 
     @Option(
@@ -105,7 +118,7 @@ public final class BenchCommand implements Callable<Integer> {
             defaultValue = "20s",
             paramLabel = "DURATION",
             converter = Quantities.Seconds.class,
-            description = "Warm-up under the same load (default: ${DEFAULT-VALUE}).")
+            description = "The time under load before the measurement starts (default: ${DEFAULT-VALUE}).")
     private long warmUp;
 
     @Option(
@@ -165,14 +178,15 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--watchers",
             defaultValue = "100",
             paramLabel = "N",
-            description = "Watchers of the workload watch (default: ${DEFAULT-VALUE}).")
+            description = "The number of watchers in the workload 'watch' (default: ${DEFAULT-VALUE}).")
     private int watchers;
 
     @Option(
             names = "--watchers-per-stream",
             defaultValue = "100",
             paramLabel = "N",
-            description = "Watchers that share a gRPC stream (default: ${DEFAULT-VALUE}).")
+            description = "The number of watchers that share a gRPC stream. The result shows the number of messages"
+                    + " per event (default: ${DEFAULT-VALUE}).")
     private int watchersPerStream;
 
     @Option(

@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
 public final class DecodeOptions {
     private static final int MAX_YAML_BYTES = 64 << 20;
 
-    @Option(names = "--decode", description = "Print Kubernetes objects as YAML. The data of Secrets is hidden.")
+    @Option(
+            names = "--decode",
+            description = "Print Kubernetes objects as YAML, but hide the data of Secrets. See 'paxoskv help decode'.")
     private boolean decode;
 
     @Option(names = "--show-secrets", description = "Like --decode, and also print the data of Secrets.")

@@ -40,8 +40,9 @@ public final class EndpointOptions {
     @Option(
             names = "--endpoints",
             paramLabel = "URL[,URL...]",
-            description = "HTTP addresses of nodes, separated by commas; if one cannot serve, the next one is tried."
-                    + " Default: $PAXOSKV_ENDPOINTS, else the current context, else " + DEFAULT_ENDPOINT + ".")
+            description = "The HTTP addresses of up to 100 nodes, separated by commas. If one cannot serve, the next"
+                    + " one is tried. Default: $PAXOSKV_ENDPOINTS, else the current context, else " + DEFAULT_ENDPOINT
+                    + ".")
     private List<String> endpoints = List.of();
 
     @Option(
@@ -54,7 +55,8 @@ public final class EndpointOptions {
             names = "--timeout",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
-            description = "Timeout for a request, over all endpoints. Default: $PAXOSKV_TIMEOUT, else 15s.")
+            description = "The time limit for a request over all endpoints, or for each 16 KiB of a large transfer;"
+                    + " at most 10m. Default: $PAXOSKV_TIMEOUT, else 15s.")
     private @Nullable Duration timeout;
 
     @Mixin

@@ -7,8 +7,8 @@ import picocli.CommandLine.Option;
 public final class HashCheckOption {
     @Option(
             names = "--skip-hash-check",
-            description = "Accept a database of etcd that has no hash, such as a copy of member/snap/db. Its values may"
-                    + " be damaged.")
+            description = "Accept an etcd database that has no hash, such as a copy of member/snap/db. Damaged values"
+                    + " then go unnoticed.")
     private boolean skip;
 
     /** Whether a snapshot of etcd must end with its hash. One that has a hash is always verified. */

@@ -23,8 +23,8 @@ public final class Output {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "table; wide: more columns; json; yaml; raw: only values, for scripts"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "The output format: table, wide (more columns), json, yaml, or raw (only values, for"
+                    + " scripts). Default: ${DEFAULT-VALUE}.")
     private Format format = Format.TABLE;
 
     private boolean continued;

@@ -11,9 +11,8 @@ public final class TlsClientOptions {
     @Option(
             names = "--cacert",
             paramLabel = "FILE",
-            description =
-                    "Verify https endpoints with the CA certificates in this PEM file. Default: $PAXOSKV_CACERT, else"
-                            + " the CA certificates of the Java runtime.")
+            description = "Verify https endpoints with the CA certificates in this PEM file, which can be a pipe."
+                    + " Default: $PAXOSKV_CACERT, else the CA certificates of the Java runtime.")
     private @Nullable Path authorities;
 
     @Option(

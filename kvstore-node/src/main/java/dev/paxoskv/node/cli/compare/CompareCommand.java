@@ -20,12 +20,25 @@ import picocli.CommandLine.Option;
 /** Checks a move between etcd and PaxosKV, in either direction. */
 @Command(
         name = "compare",
-        description = {
-            "Compare this cluster with an etcd, or with another cluster.",
-            "Compares the revision, all fields of all keys, leases, users and roles. It only reads.",
-            "Exits with 0 if the stores are equal, and with 4 if they differ."
-        },
-        footer = {"%nExample:", "  paxoskv compare --source http://etcd1:2379"})
+        description = "Compare this cluster with etcd, or with another PaxosKV cluster.",
+        footer = """
+                Use the command to check a migration from etcd or back to it. In both directions, --source names \
+                etcd and --endpoints names PaxosKV. If the nodes have 'grpc-on-http-port=false', give their client \
+                gRPC ports to --endpoints. The command only reads, and needs the role 'root' in a store with \
+                authentication.
+
+                It compares the revisions of the stores, the leases with their granted TTLs, the users and roles, \
+                and whether authentication is enabled. At the lower of the two revisions, it compares the value, \
+                create revision, mod revision, version and lease of each key. A key that has outlived its lease in \
+                etcd counts as a key without a lease. Passwords and older versions are not compared.
+
+                The command reads pages of about 1 MiB, so neither store may compact that revision before the \
+                command ends. It prints up to 20 different keys and 20 other differences, but never a value. The \
+                exit code is 0 if the stores are equal, 4 if they differ, and 1 or 5 if a read failed.
+
+                Examples:
+                  paxoskv compare --source http://etcd1:2379
+                """)
 public final class CompareCommand extends ClientCommand {
     @Mixin
     private final SourceOptions sourceOptions = new SourceOptions();
@@ -36,7 +49,8 @@ public final class CompareCommand extends ClientCommand {
     @Option(
             names = "--at",
             paramLabel = "REVISION",
-            description = "Compare only the keys, as they were at this revision. Use it if a store has changed since.")
+            description = "Compare only the keys, as they were at this revision. Use it if a store has changed since"
+                    + " the migration.")
     private @Nullable Long at;
 
     public CompareCommand(Console console) {

@@ -30,7 +30,9 @@ public final class SourceOptions {
             names = "--source",
             required = true,
             paramLabel = "URL[,URL...]",
-            description = "The client URLs of etcd's members, separated by commas.")
+            description = "The client URLs of etcd's members, separated by commas. If one fails, the next one is"
+                    + " used. With --source-cacert, --source-cert or --source-key, an address without a scheme"
+                    + " means https.")
     private List<String> endpoints = List.of();
 
     @Option(

@@ -15,12 +15,14 @@ import picocli.CommandLine.Parameters;
         name = "context",
         description = "Store the endpoints and credentials of clusters under names, and select one of them.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Examples:",
-            "  paxoskv context set test --endpoints http://test-1:4000",
-            "  paxoskv context use test"
-        })
+        footer = """
+                The JSON of 'set', 'use' and 'delete' has the field 'name'. That of 'set' and 'use' also has \
+                'current'.
+
+                Examples:
+                  paxoskv context set test --endpoints http://test-1:4000
+                  paxoskv context use test
+                """)
 public final class ContextCommand {
     private final Console console;
 

@@ -30,8 +30,10 @@ final class EvidenceOptions {
     @Option(
             names = "--client-address",
             paramLabel = "URL[,URL...]",
-            description = "Go live only if this cluster answers at these addresses of the clients."
-                    + " Without other --client options, this uses the certificates and the login of --source.")
+            description = "The addresses that the clients use. Each node must accept their scheme and host name, and"
+                    + " this cluster goes live only if it answers there. Without other --client options, this"
+                    + " check uses the certificates and the login of --source. Without this option, a dry run"
+                    + " tries the scheme of --source.")
     private List<String> addresses = List.of();
 
     @Option(
@@ -63,18 +65,20 @@ final class EvidenceOptions {
 
     @Option(
             names = "--assume-no-clients",
-            description = "Do not look for clients that are left on etcd. They would read old data until it stops.")
+            description = "Do not check whether clients are still connected to etcd. Such clients read old data until"
+                    + " etcd stops.")
     private boolean assumesNoClients;
 
     @Option(
             names = "--assume-fenced",
-            description =
-                    "Go live although etcd stopped before this command saw its fence. If it was disarmed, its last writes are lost.")
+            description = "Go live although etcd stopped before this command could confirm that it was fenced. If the"
+                    + " alarm that fences etcd was disarmed, etcd's last writes are lost.")
     private boolean assumesFenced;
 
     @Option(
             names = "--allow-early-expiry",
-            description = "Cut over below feature level 16, where leases expire even if etcd still runs.")
+            description = "Cut over although the cluster is below feature level 16. Copied leases then expire even"
+                    + " while etcd still runs.")
     private boolean allowsEarlyExpiry;
 
     @Mixin

@@ -24,15 +24,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "complete",
         description = "Check that etcd has stopped, and let the leases that were copied from it expire.",
-        footer = {
-            "",
-            "The cluster remembers etcd's addresses, so --source is only needed for certificates or a login.",
-            "After a complete cut-over, the command fails if it finds that etcd serves again.",
-            "",
-            "Examples:",
-            "  paxoskv follow complete",
-            "  paxoskv follow complete --source etcd1:2379 --end-quorum last-etcd.db"
-        })
+        footer = """
+                The cluster remembers etcd's addresses, but no credentials, so you need --source only to give \
+                certificates or a login. If the cut-over is already complete, the command fails if it finds that \
+                etcd serves again.
+
+                Examples:
+                  paxoskv follow complete
+                  paxoskv follow complete --source etcd1:2379 --end-quorum last-etcd.db
+                """)
 final class FollowCompleteCommand extends TargetCommand {
     @ArgGroup(exclusive = false)
     private @Nullable SourceOptions sourceOptions;
@@ -43,8 +43,9 @@ final class FollowCompleteCommand extends TargetCommand {
     @Option(
             names = "--end-quorum",
             paramLabel = "FILE",
-            description = "Save a snapshot of the running etcd in this file. Then remove all its members"
-                    + " but one, and add a voter that cannot start. Only a restore brings that etcd back.")
+            description = "Save a snapshot of the running etcd in this file, and then destroy etcd's quorum: remove"
+                    + " all its members but one, and add a voter that cannot start. Only a restore brings that"
+                    + " etcd back.")
     private @Nullable Path snapshot;
 
     FollowCompleteCommand(Console console) {

@@ -35,16 +35,23 @@ import picocli.CommandLine.Option;
             "         (--switch=SCRIPT | --external-switch | --dry-run)"
         },
         description = "Check the copy, stop the writes of etcd, move its clients, and let this cluster accept writes.",
-        footer = {
-            "",
-            "After a crash, repeat the command, or run 'paxoskv follow abort'. Until then, etcd may reject writes.",
-            "Copied leases expire only once etcd has stopped. Unless --switch stops it, run 'paxoskv follow complete' later.",
-            "",
-            "Examples:",
-            "  paxoskv follow cutover --source etcd1:2379 --client-address lb:2479 --dry-run",
-            "  paxoskv follow cutover --source etcd1:2379 --client-address lb:2479 \\",
-            "      --switch 'paxoskv-switch-haproxy --backend etcd --from etcd1 --to n1 --stop etcd1:/var/lib/etcd'"
-        })
+        footer = """
+                The command fences etcd with an alarm, so that etcd rejects writes. It copies the last writes, runs \
+                --switch, and then lets this cluster go live. In between, the cluster is sealed: neither store \
+                accepts writes. A release contains a switch for HAProxy, 'paxoskv-switch-haproxy'.
+
+                Until the copy is complete, Ctrl-C, SIGHUP and SIGTERM abort the attempt. Later, they kill the \
+                script of --switch, and leave the cluster sealed. After a crash, repeat the command, or run 'paxoskv \
+                follow abort'. Until then, etcd may reject writes.
+
+                Copied leases expire only after etcd has stopped. Unless --switch stops etcd, run 'paxoskv follow \
+                complete' later.
+
+                Examples:
+                  paxoskv follow cutover --source etcd1:2379 --client-address lb:2479 --dry-run
+                  paxoskv follow cutover --source etcd1:2379 --client-address lb:2479 \\
+                      --switch 'paxoskv-switch-haproxy --backend etcd --from etcd1 --to n1 --stop etcd1:/var/lib/etcd'
+                """)
 final class FollowCutoverCommand extends TargetCommand {
     @Mixin
     private SourceOptions sourceOptions = new SourceOptions();
@@ -65,8 +72,10 @@ final class FollowCutoverCommand extends TargetCommand {
 
     @Option(
             names = "--external-switch",
-            description = "Instead of --switch, wait until another program has removed etcd,"
-                    + " and then pointed --client-address at this cluster.")
+            description = "Instead of running --switch, wait until another program has removed etcd, and has then"
+                    + " pointed --client-address at this cluster. The command waits up to --switch-timeout, and"
+                    + " monitors the fence meanwhile. Afterwards, unreachable members of etcd count as stopped."
+                    + " --source must name all members.")
     private boolean external;
 
     @Option(
@@ -80,7 +89,9 @@ final class FollowCutoverCommand extends TargetCommand {
             names = "--max-pause",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
-            description = "Abort if fencing etcd and copying the rest take longer (default: 3s).")
+            description = "Abort if the time from fencing etcd until the copy is complete exceeds this (default: 3s)."
+                    + " A value above 3s also lets the cut-over start with a lag of up to a third of it. A command"
+                    + " that continues an earlier attempt gets --timeout in addition.")
     private Duration maxPause = Duration.ofSeconds(3);
 
     @Option(names = "--dry-run", description = "Only copy, compare and check. This changes nothing in etcd.")

@@ -19,14 +19,14 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "promote",
         description = "Finish a cut-over whose copy is complete, after you have disconnected all clients from etcd.",
-        footer = {
-            "",
-            "The command asks for the same evidence as 'paxoskv follow cutover'. The cluster remembers the addresses,",
-            "so --source is only needed for certificates or a login.",
-            "",
-            "Example:",
-            "  paxoskv follow promote"
-        })
+        footer = """
+                The command makes the checks that 'paxoskv follow cutover' makes after the switch, and lets this \
+                cluster accept writes. The cluster remembers etcd's addresses and --client-address, but no \
+                credentials, so you need --source only to give certificates or a login.
+
+                Examples:
+                  paxoskv follow promote
+                """)
 final class FollowPromoteCommand extends TargetCommand {
     @ArgGroup(exclusive = false)
     private @Nullable SourceOptions sourceOptions;

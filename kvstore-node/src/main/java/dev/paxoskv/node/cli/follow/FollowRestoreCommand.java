@@ -26,13 +26,15 @@ import picocli.CommandLine.Mixin;
 /** {@code paxoskv follow restore}: {@code snapshot restore --follow} for places without etcd's tools. */
 @Command(
         name = "restore",
-        description = "Download a snapshot of etcd, and restore it as a new cluster of one node that follows.",
-        footer = {
-            "",
-            "Example:",
-            "  paxoskv follow restore --source etcd1:2379 --data-dir data \\",
-            "      --name n1 --peer node-1:3000 --http node-1:4000 --grpc node-1:5000"
-        })
+        description =
+                "Download a snapshot of etcd, and restore it as a new cluster of one node that follows that" + " etcd.",
+        footer = """
+                The command does the same as 'paxoskv snapshot restore --follow', but downloads the snapshot itself.
+
+                Examples:
+                  paxoskv follow restore --source etcd1:2379 --data-dir data \\
+                      --name n1 --peer node-1:3000 --http node-1:4000 --grpc node-1:5000
+                """)
 final class FollowRestoreCommand implements Callable<Integer> {
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
     private static final Duration PATIENCE = Duration.ofSeconds(15);

@@ -28,14 +28,13 @@ import picocli.CommandLine.Option;
         name = "run",
         description =
                 "Copy the revisions, leases and users of etcd, and compare the stores regularly, until the cut-over.",
-        footer = {
-            "",
-            "The command only reads etcd. It tries again after failures, and continues where an earlier run ended.",
-            "Two followers may run at once.",
-            "",
-            "Example:",
-            "  paxoskv follow run --source https://etcd1:2379 --source-cacert ca.pem --source-user root"
-        })
+        footer = """
+                The command only reads from etcd. It retries after failures, and continues where an earlier run \
+                ended. Two instances may run at the same time.
+
+                Examples:
+                  paxoskv follow run --source https://etcd1:2379 --source-cacert ca.pem --source-user root
+                """)
 final class FollowRunCommand extends TargetCommand {
     @Mixin
     private SourceOptions sourceOptions = new SourceOptions();
@@ -52,8 +51,8 @@ final class FollowRunCommand extends TargetCommand {
 
     @Option(
             names = "--require-snapshots",
-            description =
-                    "Exit if a long backlog cannot come from a snapshot, instead of delaying etcd's writes with a watch.")
+            description = "Exit if a long backlog cannot be read from a snapshot of etcd. Otherwise the command reads"
+                    + " it with a watch, which delays etcd's writes.")
     private boolean requiresSnapshots;
 
     FollowRunCommand(Console console) {

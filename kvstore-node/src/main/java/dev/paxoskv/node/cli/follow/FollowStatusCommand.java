@@ -21,7 +21,17 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description = "Show the state, the lag, the last comparison, and what prevents a cut-over.",
-        footer = {"", "The exit code is 1 if there is an obstacle.", "", "Example:", "  paxoskv follow status -o json"})
+        footer = """
+                The command exits with 1 if an obstacle prevents the cut-over.
+
+                JSON fields: state, complete, disarmed, attempt, revision, final_revision, history_millis, \
+                obstacles, warnings. After the first report of 'paxoskv follow run', there are also \
+                'source_cluster_id', 'source_revision', 'lag_millis' and 'report_age_millis'. After the first \
+                comparison, there are also 'compared_revision' and 'comparison_age_millis'.
+
+                Examples:
+                  paxoskv follow status -o json
+                """)
 final class FollowStatusCommand extends TargetCommand {
     FollowStatusCommand(Console console) {
         super(console);

@@ -13,15 +13,15 @@ import picocli.CommandLine.Option;
 final class StopOptions {
     @Option(
             names = "--assume-stopped",
-            description =
-                    "Count members of etcd as stopped if they are out of reach. If one still serves clients, two of them can own a lock.")
+            description = "Count unreachable members of etcd as stopped. If one of them still serves clients, two"
+                    + " clients can own the same lock.")
     private boolean assumesStopped;
 
     @Option(
             names = "--stopped-member",
             paramLabel = "ID",
             split = ",",
-            description = "Count this member as stopped although another program listens at its ports.")
+            description = "Count these members of etcd as stopped although another program listens at their ports.")
     private List<String> members = List.of();
 
     @Option(

@@ -28,17 +28,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv diagnose}: prints the {@link Diagnosis} of all endpoints, and the recent events. */
-@Command(
-        name = "diagnose",
-        description = "Show what is wrong with the cluster, and what to do. Exit code 5 if anything is.",
-        footer = {
-            "",
-            "Each endpoint asks all members, so this works without a quorum, and with access to only one node.",
-            "Give all endpoints to find nodes that are out, or that belong to another cluster.",
-            "",
-            "Examples:",
-            "  paxoskv diagnose"
-        })
+@Command(name = "diagnose", description = "Show what is wrong with the cluster, and what to do.", footer = """
+                The command needs only one reachable node, and no quorum. It prints the state of each member, the \
+                alarms and notices with their remedies, the last ten events, and the last five large deletions with \
+                the commands that undo them. The line 'Archive:' says when an archiver last reported, or that no \
+                member knows one. The exit code is 5 if there is an alarm, but not for a notice.
+
+                Give the command all endpoints that your clients use. It asks them at the same time, and waits up to \
+                --timeout for each. It prefers the report of a member that has a quorum, because a node that is cut \
+                off sees even a working cluster as lost. It adds the results of these checks to the report, also \
+                with -o json:
+
+                - 'different_clusters' (alarm): the endpoints have different cluster ids. The alarm lists each id \
+                with its endpoints.
+                - 'endpoint_not_serving' (alarm): an endpoint is cut off, is excluded, or belongs to no cluster. The \
+                alarm has the node's own explanation, even if the node is not a member.
+                - 'endpoint_failed' (notice): an endpoint does not answer, or rejects the request.
+
+                Examples:
+                  paxoskv diagnose
+                """)
 public final class DiagnoseCommand extends ClientCommand {
 
     private static final int EVENTS = 10;

@@ -23,21 +23,26 @@ import picocli.CommandLine.Parameters;
 /** {@code paxoskv holders}: lists locks, the queue of one, or leases. */
 @Command(
         name = "holders",
-        description = "List locks and elections, the owner and waiters of one, or leases with their times.",
-        footer = {
-            "",
-            "Examples:",
-            "  paxoskv holders",
-            "  paxoskv holders backup                  # the owner first",
-            "  paxoskv holders --leases"
-        })
+        description = "List locks and elections with their owners and waiters, or list leases.",
+        footer = """
+                Without arguments, the command lists all locks and elections, each with its number of contenders. \
+                Each list has at most 1,000 rows.
+
+                Examples:
+                  paxoskv holders
+                  paxoskv holders backup                  # the owner first
+                  paxoskv holders --leases
+                """)
 public final class HoldersCommand extends ClientCommand {
     private static final int MOST = 1000;
 
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "Show the queue of this lock or election.")
     private @Nullable String name;
 
-    @Option(names = "--leases", description = "List leases instead of locks.")
+    @Option(
+            names = "--leases",
+            description = "List leases instead of locks, each with its TTL, remaining seconds, number of keys and"
+                    + " first key.")
     private boolean leases;
 
     @Mixin

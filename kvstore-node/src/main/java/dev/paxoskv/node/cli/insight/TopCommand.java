@@ -31,17 +31,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code paxoskv top}: shows the usage of a cluster, on a terminal again and again. */
-@Command(
-        name = "top",
-        description = "Show who loads the cluster and what fills it.",
-        footer = {
-            "",
-            "On a terminal, it updates until Ctrl-C. Rates are the averages of the last minute, over all members.",
-            "",
-            "Examples:",
-            "  paxoskv top",
-            "  paxoskv top --prefix app/ --sort reads --once"
-        })
+@Command(name = "top", description = "Show which keys and clients cause load and use space.", footer = """
+                The command shows the usage of the whole cluster: load and size by prefix, hot keys, clients, who \
+                waits or is rejected, slow requests, watchers and quotas. A '*' marks a prefix. Rates are the \
+                averages of the last minute, over all members. On a terminal, the command updates the view until \
+                Ctrl-C.
+
+                Examples:
+                  paxoskv top
+                  paxoskv top --prefix app/ --sort reads --once
+                """)
 public final class TopCommand extends ClientCommand {
     private static final int MAX_LIMIT = 100;
     private static final Duration LEAST_INTERVAL = Duration.ofMillis(500);
@@ -68,16 +67,19 @@ public final class TopCommand extends ClientCommand {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Show only the keys that start with this text.")
     private @Nullable String prefix;
 
-    @Option(names = "--delimiter", paramLabel = "TEXT", description = "Group keys at this text (default: /).")
+    @Option(
+            names = "--delimiter",
+            paramLabel = "TEXT",
+            description = "Group keys into prefixes that end with this text (default: /).")
     private @Nullable String delimiter;
 
     @Option(
             names = "--sort",
             paramLabel = "RATE",
-            description = "Sort by writes, reads, or the bytes of both (default: writes).")
+            description = "Sort by 'writes', 'reads', or the 'bytes' of both (default: writes).")
     private Order order = Order.WRITES;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The rows of each table (default: 5).")
+    @Option(names = "--limit", paramLabel = "N", description = "The number of rows in each table (default: 5).")
     private int limit = 5;
 
     @Option(

@@ -18,10 +18,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv whoami}. */
-@Command(
-        name = "whoami",
-        description = "Show your user, its roles and its permissions.",
-        footer = {"", "Examples:", "  paxoskv whoami --user alice"})
+@Command(name = "whoami", description = "Show your user, its roles and its permissions.", footer = """
+                The permissions have the format of 'paxoskv role get'.
+
+                Examples:
+                  paxoskv whoami --user alice
+                """)
 public final class WhoamiCommand extends ClientCommand {
 
     @Mixin

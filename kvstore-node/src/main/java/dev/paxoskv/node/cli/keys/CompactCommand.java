@@ -12,18 +12,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv compact REVISION}: deletes the history below a revision. */
-@Command(
-        name = "compact",
-        description = "Delete old versions: revisions below REVISION can no longer be read. The current value of every"
-                + " key stays. Nodes free the space in the background.",
-        footer = {
-            "",
-            "Nodes also compact by themselves: see the settings compaction.retention and compaction.max-revisions.",
-            "",
-            "Examples:",
-            "  paxoskv status          # shows the current revision",
-            "  paxoskv compact 12000"
-        })
+@Command(name = "compact", description = "Delete the old versions of all keys, up to a revision.", footer = """
+                Afterwards, revisions below REVISION cannot be read. The current value of every key stays, and the \
+                nodes free the space in the background. Nodes also compact automatically: see the settings \
+                'compaction.retention' and 'compaction.max-revisions'.
+
+                JSON fields: compact_revision.
+
+                Examples:
+                  paxoskv status          # shows the current revision
+                  paxoskv compact 12000
+                """)
 public final class CompactCommand extends ClientCommand {
     @Parameters(paramLabel = "REVISION", description = "The oldest revision to keep.")
     private long revision;

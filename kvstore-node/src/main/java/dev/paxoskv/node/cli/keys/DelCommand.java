@@ -19,20 +19,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv del KEY}: deletes one key, or all keys of a prefix. */
-@Command(
-        name = "del",
-        description = "Delete a key. Exit code 3 if the key does not exist.",
-        footer = {
-            "",
-            "Examples:",
-            "  paxoskv del greeting",
-            "  paxoskv del greeting --if-revision 5   # only if unchanged since revision 5",
-            "  paxoskv del --prefix app/              # every key that starts with app/",
-            "  paxoskv del --prefix app/ --dry-run    # only list these keys"
-        })
+@Command(name = "del", description = "Delete a key, or all keys with a prefix.", footer = """
+                The command exits with 3 if the key does not exist.
+
+                Examples:
+                  paxoskv del greeting
+                  paxoskv del greeting --if-revision 5   # only if unchanged since revision 5
+                  paxoskv del --prefix app/              # every key that starts with app/
+                  paxoskv del --prefix app/ --dry-run    # only list these keys
+                """)
 public final class DelCommand extends ClientCommand {
 
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "The key.")
     private String key = "";
 
     @Option(

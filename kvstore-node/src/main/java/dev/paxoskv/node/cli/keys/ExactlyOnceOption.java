@@ -8,7 +8,9 @@ import picocli.CommandLine.Option;
 final class ExactlyOnceOption {
     @Option(
             names = "--exactly-once",
-            description = "Retry until --timeout, also after a lost response. The write takes effect once.")
+            description = "Retry until --timeout, also after a lost response, and apply the write only once. If the"
+                    + " outcome is still unknown then, the error says so. Running the command again is a new"
+                    + " write.")
     private boolean enabled;
 
     RestClient connect(EndpointOptions endpoints) {

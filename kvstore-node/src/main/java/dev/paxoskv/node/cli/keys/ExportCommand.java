@@ -25,20 +25,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv export}: writes keys and values as JSON Lines, page by page. */
-@Command(
-        name = "export",
-        description = "Export keys and values as JSON Lines, all at one revision.",
-        footer = {
-            "",
-            "One object per line, with key and value, or key_base64 and value_base64 if they are not UTF-8.",
-            "A last line with \"end\" shows that the export is complete. Leases and old versions are not exported:",
-            "use 'paxoskv snapshot save' for backups. To export keys from a backup, use 'paxoskv snapshot get --export'.",
-            "",
-            "Examples:",
-            "  paxoskv export > all.jsonl",
-            "  paxoskv export --prefix app/ app.jsonl",
-            "  paxoskv export --context test | paxoskv import --context local -"
-        })
+@Command(name = "export", description = "Export keys and values as JSON Lines, all at one revision.", footer = """
+                An export has no leases and no old versions, so use 'paxoskv snapshot save' for backups. To export \
+                keys from a backup, use 'paxoskv snapshot get --export'.
+
+                The file has one JSON object per line. Bytes that are not UTF-8 are in the fields 'key_base64' and \
+                'value_base64'. The last line shows that the export is complete:
+
+                  {"key": "greeting", "value": "hello"}
+                  {"key": "logo", "value_base64": "iVBORw0KGgo="}
+                  {"end": true, "keys": 2}
+
+                A key with a lease has the field 'lease'. The command warns with the number of such keys, because an \
+                import makes them permanent.
+
+                Examples:
+                  paxoskv export > all.jsonl
+                  paxoskv export --prefix app/ app.jsonl
+                  paxoskv export --context test | paxoskv import --context local -
+                """)
 public final class ExportCommand extends ClientCommand {
     @Mixin
     private ReadFlags read = new ReadFlags();
@@ -48,7 +53,7 @@ public final class ExportCommand extends ClientCommand {
 
     @Option(
             names = "--skip-leased",
-            description = "Leave out keys that have a lease, such as locks. An import makes them permanent.")
+            description = "Omit keys that have a lease, such as locks, which an import would make permanent.")
     private boolean skipLeased;
 
     @Parameters(

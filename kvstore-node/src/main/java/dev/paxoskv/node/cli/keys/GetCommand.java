@@ -19,30 +19,30 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv get KEY}: prints one value, or the keys and values of a prefix. */
-@Command(
-        name = "get",
-        description = "Print the value of a key: the raw bytes without a trailing newline. Exit code 3 if the key"
-                + " does not exist.",
-        footer = {
-            "",
-            "Examples:",
-            "  paxoskv get greeting",
-            "  paxoskv get greeting --revision 7 -o json   # an old value, with its revisions",
-            "  paxoskv get greeting --at -2m               # the value two minutes ago",
-            "  paxoskv get --prefix app/                   # key, tab and value of every key that starts with app/",
-            "  paxoskv get /registry/namespaces/default --decode   # a Kubernetes object as YAML"
-        })
+@Command(name = "get", description = "Print the value of a key.", footer = """
+                The command prints the raw bytes without a trailing newline. It exits with 3 if the key does not \
+                exist.
+
+                With --prefix, it reads all keys at one revision. The table then escapes control characters, \
+                formatting characters and backslashes, and shows text that is not UTF-8 as '\\base64:...'.
+
+                Examples:
+                  paxoskv get greeting
+                  paxoskv get greeting --revision 7 -o json   # an old value, with its revisions
+                  paxoskv get greeting --at -2m               # the value two minutes ago
+                  paxoskv get --prefix app/                   # all keys that start with app/
+                  paxoskv get /registry/namespaces/default --decode   # a Kubernetes object
+                """)
 public final class GetCommand extends ClientCommand {
     @Mixin
     private ReadFlags read = new ReadFlags();
 
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "The key.")
     private String key = "";
 
     @Option(
             names = "--prefix",
-            description = "Print all keys that start with KEY and their values, one on a line: key, tab, value."
-                    + " Control characters and backslashes are escaped.")
+            description = "Print all keys that start with KEY. Each line has a key, a tab and the value.")
     private boolean prefix;
 
     @Mixin

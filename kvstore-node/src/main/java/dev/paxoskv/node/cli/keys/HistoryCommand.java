@@ -22,23 +22,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv history KEY}: prints the versions of a key, the newest first. */
-@Command(
-        name = "history",
-        description =
-                "Print the versions of a key, the newest first: revision, tab, value. A deletion is printed as \\deleted.",
-        footer = {
-            "",
-            "Versions below the compacted revision are gone; 'paxoskv archive log' finds them in an archive.",
-            "",
-            "Examples:",
-            "  paxoskv history greeting",
-            "  paxoskv history greeting --limit 1 -o json",
-            "  paxoskv get greeting --revision 7    # the value at an old revision"
-        })
+@Command(name = "history", description = "Print the versions of a key, the newest first.", footer = """
+                Each line has the revision, a tab and the value. A deletion appears as '\\deleted'. Compaction \
+                removes old versions, but 'paxoskv archive log' finds them in an archive.
+
+                On a terminal, each line starts with the time of its revision, or with '-' if the time is unknown. \
+                If any author is known, a terminal also shows the authors, before the revision. An author is a user, \
+                '\\expired' if a lease expired, or '\\unknown'. A user whom you may not see also appears as \
+                '\\unknown'. JSON and YAML have the fields 'time', 'user' and 'lease_expired'.
+
+                Examples:
+                  paxoskv history greeting
+                  paxoskv history greeting --limit 1 -o json
+                  paxoskv get greeting --revision 7    # the value at an old revision
+                """)
 public final class HistoryCommand extends ClientCommand {
     private static final int PAGE = 1000;
 
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "The key.")
     private String key = "";
 
     @Option(names = "--limit", paramLabel = "N", description = "Print at most N versions (default: all).")

@@ -31,21 +31,28 @@ import picocli.CommandLine.Parameters;
 /** {@code paxoskv import}: writes the keys and values of an export, in transactions of many keys. */
 @Command(
         name = "import",
-        description =
-                "Import the output of 'paxoskv export', 'consul kv export' or 'etcdctl get -w json'. Existing keys"
-                        + " are replaced.",
-        footer = {
-            "",
-            "A file is checked completely before the first write.",
-            "It is safe to repeat an interrupted import. To continue it instead, use the --skip that the error names.",
-            "",
-            "Examples:",
-            "  paxoskv import all.jsonl",
-            "  paxoskv import all.jsonl --if-absent       # keep the values of existing keys",
-            "  paxoskv import consul.json --dry-run       # print the keys and values",
-            "  etcdctl get --prefix '' -w json | paxoskv import -",
-            "  echo '{\"key\": \"color\", \"value\": \"red\"}' | paxoskv import --partial -"
-        })
+        description = "Import keys and values from an export of PaxosKV, Consul or etcd.",
+        footer = """
+                The command reads the output of 'paxoskv export', 'consul kv export' or 'etcdctl get -w json', and \
+                replaces existing keys. The input can contain several exports of the same kind. The output of \
+                'etcdctl get --keys-only' is rejected.
+
+                Leases and Consul's flags are not imported. A key that had a lease becomes permanent, so an imported \
+                lock stays held until you delete its key. The command warns with the number of such keys.
+
+                The command checks a file completely before the first write, and a pipe while it writes. It writes \
+                up to 128 keys per transaction, and waits up to 2 minutes for a leader. If an import is interrupted, \
+                you can safely repeat it, or continue it with the --skip value that the error shows.
+
+                JSON fields: imported, kept. With --dry-run, each key has an object with 'key' and 'value'.
+
+                Examples:
+                  paxoskv import all.jsonl
+                  paxoskv import all.jsonl --if-absent       # keep the values of existing keys
+                  paxoskv import consul.json --dry-run       # print the keys and values
+                  etcdctl get --prefix '' -w json | paxoskv import -
+                  echo '{"key": "color", "value": "red"}' | paxoskv import --partial -
+                """)
 public final class ImportCommand extends ClientCommand {
     @Option(names = "--if-absent", description = "Write only keys that do not exist.")
     private boolean ifAbsent;
@@ -58,7 +65,7 @@ public final class ImportCommand extends ClientCommand {
 
     @Option(
             names = "--skip-leased",
-            description = "Leave out keys that have a lease, such as locks. An import makes them permanent.")
+            description = "Omit keys that have a lease, such as locks, which an import would make permanent.")
     private boolean skipLeased;
 
     @Option(
@@ -69,7 +76,8 @@ public final class ImportCommand extends ClientCommand {
     @Option(
             names = "--format",
             paramLabel = "SOURCE",
-            description = "paxoskv, consul or etcd (default: recognized from the content).")
+            description = "'paxoskv', 'consul' or 'etcd'. By default, the command detects the format, and asks for"
+                    + " this option if it cannot.")
     private @Nullable ExportFormat format;
 
     @Option(names = "--dry-run", description = "Check the file and print its keys and values. Needs no cluster.")

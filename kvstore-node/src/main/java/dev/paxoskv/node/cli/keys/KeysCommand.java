@@ -29,19 +29,19 @@ import picocli.CommandLine.Parameters;
  * {@code paxoskv keys}: prints the keys in byte order, all at one revision. Prints page by page, so that memory use does not
  * grow with the store.
  */
-@Command(
-        name = "keys",
-        description = "List keys in byte order, all at one revision.",
-        footer = {
-            "",
-            "As a table: one key per line, with control characters and backslashes escaped (\\n, \\u0000, \\\\);",
-            "a key that is not UTF-8 as \\base64:... . As JSON: one object per line, with key or key_base64.",
-            "",
-            "Examples:",
-            "  paxoskv keys app/ --limit 10",
-            "  paxoskv keys --delimiter /",
-            "  paxoskv keys -o wide                    # with revision, version and lease"
-        })
+@Command(name = "keys", description = "List keys in byte order, all at one revision.", footer = """
+                The table has one key per line. It escapes control characters, formatting characters and backslashes \
+                ('\\n', '\\u0000', '\\\\'), and shows a key that is not UTF-8 as '\\base64:...'. JSON has one object \
+                per line, with the field 'key' or 'key_base64'.
+
+                With --delimiter, the command omits the keys that you may not read, and reads each page at the \
+                newest revision.
+
+                Examples:
+                  paxoskv keys app/ --limit 10
+                  paxoskv keys app/ --delimiter /         # keys and folders
+                  paxoskv keys -o wide                    # with revision, version and lease
+                """)
 public final class KeysCommand extends ClientCommand {
     @Mixin
     private ReadFlags read = new ReadFlags();
@@ -60,8 +60,8 @@ public final class KeysCommand extends ClientCommand {
     @Option(
             names = "--delimiter",
             paramLabel = "TEXT",
-            description =
-                    "List only what is directly below the prefix: keys, and folders with their number of keys. Shows the newest revision.")
+            description = "List only what is directly below the prefix: keys, and folders with their number of keys."
+                    + " This text ends the name of a folder.")
     private @Nullable String delimiter;
 
     @Option(names = "--limit", paramLabel = "N", description = "List at most N keys (default: all).")

@@ -29,22 +29,24 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "put",
         customSynopsis = "paxoskv put [OPTION...] KEY (VALUE | --file=FILE)",
-        description = "Write a value, from the argument, from standard input ('-') or from a file.",
-        footer = {
-            "",
-            "Put a value that starts with a dash after '--'.",
-            "",
-            "Examples:",
-            "  paxoskv put greeting hello",
-            "  paxoskv put greeting --file hello.txt",
-            "  date | paxoskv put greeting -",
-            "  paxoskv put -- greeting -5              # a value that starts with a dash"
-        })
+        description = "Write the value of a key.",
+        footer = """
+                The value comes from the argument, from standard input ('-'), or from a file. If the value starts \
+                with a dash, put '--' before the key. With -o raw, the command prints only the new revision.
+
+                Examples:
+                  paxoskv put greeting hello
+                  paxoskv put greeting --file hello.txt
+                  date | paxoskv put greeting -
+                  paxoskv put -- greeting -5              # a value that starts with a dash
+                  paxoskv put weight 7 --if-absent        # exit code 4 if the key exists
+                  paxoskv put workers/a alive --ttl 30s
+                """)
 public final class PutCommand extends ClientCommand {
     /** Far above the limit of a node (which answers 413); limits only the memory of this command. */
     private static final int MAX_VALUE_BYTES = 64 << 20;
 
-    @Parameters(index = "0", paramLabel = "KEY")
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     private String key = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value; '-' reads standard input.")
@@ -154,7 +156,7 @@ public final class PutCommand extends ClientCommand {
                 names = "--ttl",
                 paramLabel = "DURATION",
                 converter = Quantities.Seconds.class,
-                description = "Delete the key after this time, such as 30s or 1h.")
+                description = "Delete the key after this time, such as 30s or 1h. The key gets a lease of its own.")
         private @Nullable Long ttl;
     }
 }

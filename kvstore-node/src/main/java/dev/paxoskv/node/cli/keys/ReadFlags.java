@@ -30,8 +30,8 @@ final class ReadFlags {
             names = "--consistency",
             paramLabel = "HOW",
             defaultValue = "linearizable",
-            description = "'linearizable': the latest value; 'stale': the state of the asked node, which may lag behind"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "'linearizable' reads the latest value. 'stale' reads the local state of the node, which"
+                    + " may lag behind (default: ${DEFAULT-VALUE}).")
     private Consistency consistency = Consistency.LINEARIZABLE;
 
     /** Adds the options to a read. The first call asks for the revision of a time, and later ones keep it. */

@@ -23,17 +23,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv search}: prints the keys that contain a text, or whose values do, page by page. */
-@Command(
-        name = "search",
-        description = "Find a text in keys or values. Exit code 3 if nothing is found.",
-        footer = {
-            "",
-            "It reads all keys with the prefix, in parts, each at the newest revision.",
-            "",
-            "Examples:",
-            "  paxoskv search color",
-            "  paxoskv search -i red --in values --prefix app/"
-        })
+@Command(name = "search", description = "Find a text in keys or values.", footer = """
+                The command prints a match in a value with the text around it, and exits with 3 if it finds nothing. \
+                It reads all keys with the prefix page by page, each page at the newest revision, and omits the keys \
+                that you may not read.
+
+                Examples:
+                  paxoskv search color
+                  paxoskv search -i red --in values --prefix app/
+                """)
 public final class SearchCommand extends ClientCommand {
     enum In {
         KEYS,
@@ -47,7 +45,7 @@ public final class SearchCommand extends ClientCommand {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Search only the keys that start with this text.")
     private @Nullable String prefix;
 
-    @Option(names = "--in", paramLabel = "WHERE", description = "keys, values or both (default: keys).")
+    @Option(names = "--in", paramLabel = "WHERE", description = "Search in 'keys', 'values' or 'both' (default: keys).")
     private In in = In.KEYS;
 
     @Option(

@@ -39,16 +39,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description = "Print or export keys of a snapshot or an archive, without a cluster.",
-        footer = {
-            "",
-            "The output is that of 'paxoskv get'. The exit code is 3 if the key does not exist.",
-            "",
-            "Examples:",
-            "  paxoskv snapshot get backup.snapshot app/mode",
-            "  paxoskv snapshot get backup.snapshot --prefix app/ --keys-only",
-            "  paxoskv snapshot get backup.snapshot --prefix app/ --export | paxoskv import -",
-            "  paxoskv snapshot get s3://backups/archive app/mode --at 10:42"
-        })
+        footer = """
+                The output and its JSON fields are those of 'paxoskv get', 'paxoskv keys' or 'paxoskv export'. The \
+                command exits with 3 if the key does not exist. It reads the same kinds of snapshot files as \
+                'paxoskv snapshot status'.
+
+                Examples:
+                  paxoskv snapshot get backup.snapshot app/mode
+                  paxoskv snapshot get backup.snapshot --prefix app/ --keys-only
+                  paxoskv snapshot get backup.snapshot --prefix app/ --export | paxoskv import -
+                  paxoskv snapshot get s3://backups/archive app/mode --at 10:42
+                """)
 @SuppressWarnings("unused") // picocli sets the fields
 public final class SnapshotGetCommand implements Callable<Integer> {
     private final Console console;
@@ -75,7 +76,7 @@ public final class SnapshotGetCommand implements Callable<Integer> {
     @Option(names = "--export", description = "Print JSON Lines for 'paxoskv import', like 'paxoskv export'.")
     private boolean export;
 
-    @Option(names = "--skip-leased", description = "With --export: leave out keys that have a lease, such as locks.")
+    @Option(names = "--skip-leased", description = "With --export: omit keys that have a lease, such as locks.")
     private boolean skipLeased;
 
     @Mixin

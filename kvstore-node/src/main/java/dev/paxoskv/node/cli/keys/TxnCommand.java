@@ -26,23 +26,30 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv txn FILE}: runs a transaction of conditions and operations, in the format of REST v1. */
-@Command(
-        name = "txn",
-        description = "Run a transaction: if all conditions hold, the operations of \"success\", else those of"
-                + " \"failure\". Print the result as JSON. Exit code 4 means that those of \"failure\" have run.",
-        footer = {
-            "",
-            "A condition compares a key's version, create_revision, mod_revision, lease or value;",
-            "its operator is = (the default), !=, < or >. An operation is put, delete or get.",
-            "",
-            "Examples:",
-            "  paxoskv txn change.json",
-            "  paxoskv txn - <<'END'",
-            "  {\"compare\": [{\"key\": \"color\", \"mod_revision\": \"5\"}],",
-            "   \"success\": [{\"put\": {\"key\": \"color\", \"value\": \"red\"}}, {\"delete\": {\"prefix\": \"old/\"}}],",
-            "   \"failure\": [{\"get\": {\"key\": \"color\"}}]}",
-            "  END"
-        })
+@Command(name = "txn", description = "Run a transaction, and print its result as JSON.", footer = """
+                The transaction is a JSON object with the lists 'compare', 'success' and 'failure', as in the REST \
+                API. If all conditions of 'compare' hold, the operations of 'success' run. Otherwise the operations \
+                of 'failure' run, and the command exits with 4.
+
+                A condition has a 'key' and exactly one of the fields 'version', 'create_revision', 'mod_revision', \
+                'lease' and 'value'. Its 'operator' is '=' (the default), '!=', '<' or '>'. For a key that does not \
+                exist, the numbers are 0, and a condition on the value never holds.
+
+                The operations run in order and in one revision. Each is one of these:
+
+                - 'put' has a 'key' and a 'value', and can have a 'lease'.
+                - 'delete' has a 'key', a 'prefix', or 'start' and 'end'.
+                - 'get' selects keys like 'delete', and can have 'limit' (default: 1000) and 'keys_only'.
+
+                Examples:
+                  paxoskv txn change.json
+                  paxoskv txn - <<'END'
+                  {"compare": [{"key": "color", "value": "red", "operator": "!="}],
+                   "success": [{"put": {"key": "color", "value": "red"}},
+                               {"delete": {"prefix": "old/"}}],
+                   "failure": [{"get": {"key": "color"}}]}
+                  END
+                """)
 public final class TxnCommand extends ClientCommand {
     /** Far above the limit of a node; limits the memory of this command. */
     private static final int MAX_CHARS = 16 << 20;

@@ -33,19 +33,23 @@ import picocli.CommandLine.Parameters;
         name = "watch",
         customSynopsis = "paxoskv watch [OPTION...] (KEY | --prefix=TEXT)",
         description = "Print the changes of a key, or of all keys with a prefix, until Ctrl-C.",
-        footer = {
-            "",
-            "If a node stops or hangs, the command continues at the next endpoint and misses no change.",
-            "",
-            "Examples:",
-            "  paxoskv watch greeting",
-            "  paxoskv watch --prefix app/ -o json",
-            "  paxoskv watch --prefix \"\" --from-revision 100    all keys, from revision 100 on"
-        })
+        footer = """
+                Each line has the revision, 'put' or 'delete', the key and the value, separated by tabs. If a node \
+                stops, hangs or is cut off from the other members, the command continues at the next endpoint and \
+                misses no change.
+
+                On a terminal, each line starts with the time of its revision, or with '-' if the time is unknown. \
+                JSON and YAML have the field 'time'.
+
+                Examples:
+                  paxoskv watch greeting
+                  paxoskv watch --prefix app/ -o json
+                  paxoskv watch --prefix '' --from-revision 100   # all keys, from revision 100
+                """)
 public final class WatchCommand extends ClientCommand {
     private static final Duration FOR_EVER = Duration.ofDays(10_000);
 
-    @Parameters(paramLabel = "KEY", arity = "0..1")
+    @Parameters(paramLabel = "KEY", arity = "0..1", description = "The key to watch.")
     private @Nullable String key;
 
     @Option(

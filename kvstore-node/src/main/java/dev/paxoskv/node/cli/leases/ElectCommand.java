@@ -26,13 +26,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "elect",
         customSynopsis = "paxoskv elect [OPTION...] NAME (VALUE | --listen)",
-        description = "Campaign in an election, and lead until this command is stopped; or observe an election.",
-        footer = {
-            "",
-            "Examples:",
-            "  paxoskv elect leader node-1             # leads until Ctrl-C",
-            "  paxoskv elect leader --listen"
-        })
+        description = "Campaign in a leader election, or observe one.",
+        footer = """
+                With VALUE, the command waits until it is the leader, prints its key, and leads until it is stopped. \
+                It renews a lease during that time.
+
+                With --listen, it prints the value of each leader, and escapes a value that has line ends or escape \
+                sequences. During an outage, it warns and keeps trying.
+
+                JSON fields: key, lease, revision. With --listen, there is also 'value'.
+
+                Examples:
+                  paxoskv elect leader node-1             # leads until Ctrl-C
+                  paxoskv elect leader --listen
+                """)
 public final class ElectCommand extends ClientCommand {
     private static final long LOOK_MILLIS = 500;
 
@@ -41,13 +48,14 @@ public final class ElectCommand extends ClientCommand {
             paramLabel = "DURATION",
             converter = Quantities.Seconds.class,
             defaultValue = "60s",
-            description = "Resign after this time if this command loses its connection (default: ${DEFAULT-VALUE}).")
+            description = "The TTL of the lease. The leadership ends after this time if this command loses its"
+                    + " connection (default: ${DEFAULT-VALUE}).")
     private long ttl;
 
-    @Option(names = "--listen", description = "Print the value of each leader instead.")
+    @Option(names = "--listen", description = "Do not campaign, but print the value of each leader until Ctrl-C.")
     private boolean listen;
 
-    @Parameters(index = "0", paramLabel = "NAME")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the election.")
     private String name = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "Campaign with this value.")

@@ -39,16 +39,12 @@ public final class LeaseCommand {
         this.console = console;
     }
 
-    @Command(
-            name = "grant",
-            description = "Grant a lease and print its id.",
-            footer = {
-                "",
-                "Attach a key to it with the option --lease of 'put'.",
-                "",
-                "Examples:",
-                "  paxoskv lease grant 30s"
-            })
+    @Command(name = "grant", description = "Grant a lease and print its id.", footer = """
+                    The lease expires unless you renew it. To attach a key to it, use 'paxoskv put --lease ID'.
+
+                    Examples:
+                      paxoskv lease grant 30s
+                    """)
     int grant(
             @Mixin EndpointOptions endpoints,
             @Parameters(
@@ -67,11 +63,16 @@ public final class LeaseCommand {
         return ExitCode.OK;
     }
 
-    @Command(
-            name = "revoke",
-            description = "Revoke a lease and delete its keys.",
-            footer = {"", "Examples:", "  paxoskv lease revoke 694d8f0000000001"})
-    int revoke(@Mixin EndpointOptions endpoints, @Parameters(paramLabel = "ID") String id, @Mixin Output output) {
+    @Command(name = "revoke", description = "Revoke a lease and delete its keys.", footer = """
+                    JSON fields: id.
+
+                    Examples:
+                      paxoskv lease revoke 694d8f0000000001
+                    """)
+    int revoke(
+            @Mixin EndpointOptions endpoints,
+            @Parameters(paramLabel = "ID", description = "The id of the lease.") String id,
+            @Mixin Output output) {
         try (RestClient client = endpoints.connect()) {
             client.send(LeaseCalls.revoke(id));
             output.print(
@@ -83,13 +84,17 @@ public final class LeaseCommand {
         return ExitCode.OK;
     }
 
-    @Command(
-            name = "keep-alive",
-            description = "Renew a lease repeatedly until this command is stopped.",
-            footer = {"", "Examples:", "  paxoskv lease keep-alive 694d8f0000000001"})
+    @Command(name = "keep-alive", description = "Renew a lease repeatedly until this command is stopped.", footer = """
+                    The command exits with 5 if the lease has expired.
+
+                    JSON fields: id, ttl.
+
+                    Examples:
+                      paxoskv lease keep-alive 694d8f0000000001
+                    """)
     int keepAlive(
             @Mixin EndpointOptions endpoints,
-            @Parameters(paramLabel = "ID") String id,
+            @Parameters(paramLabel = "ID", description = "The id of the lease.") String id,
             @Option(names = "--once", description = "Renew the lease once and exit.") boolean once,
             @Mixin Output output) {
         long sent = System.nanoTime();
@@ -124,7 +129,7 @@ public final class LeaseCommand {
             footer = {"", "Examples:", "  paxoskv lease ttl 694d8f0000000001 --keys"})
     int ttl(
             @Mixin EndpointOptions endpoints,
-            @Parameters(paramLabel = "ID") String id,
+            @Parameters(paramLabel = "ID", description = "The id of the lease.") String id,
             @Option(names = "--keys", description = "Also print the attached keys.") boolean keys,
             @Mixin Output output) {
         try (RestClient client = endpoints.connect()) {

@@ -24,33 +24,58 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "lock",
         description = "Acquire a lock, and hold it until this command is stopped or the given program ends.",
-        footer = {
-            "",
-            "The program finds the lock's key in PAXOSKV_LOCK_KEY. PAXOSKV_LOCK_REVISION is a fencing token: a number"
-                    + " that grows with each owner.",
-            "When this command is stopped, it ends all processes of the program before it releases the lock.",
-            "Put a program with options after '--'.",
-            "",
-            "Examples:",
-            "  paxoskv lock backup                     # until Ctrl-C",
-            "  paxoskv lock backup --wait 10s -- true",
-            "  paxoskv lock backup -- tar -cf backup.tar data"
-        })
+        footer = """
+                The command renews a lease while it holds the lock. Without a program, it prints the key of the \
+                lock. A lock name is a key prefix, so the command warns if an ordinary key below 'NAME/' blocks the \
+                lock.
+
+                With a program, the command exits with the program's exit code, and rejects -o. Put '--' before a \
+                program that has options, or 'lock' takes options such as --wait and --timeout as its own. The \
+                program gets the key in PAXOSKV_LOCK_KEY, and a fencing token in PAXOSKV_LOCK_REVISION: a number \
+                that grows with each owner.
+
+                The lock covers the program and all processes that it starts:
+
+                - When the program exits, 'lock' waits up to 5 seconds for background processes. Then it lists them \
+                and releases the lock, so that a script can start a server. On Linux, it never waits for a daemon \
+                that has its own session ('setsid').
+                - When 'lock' is stopped, it sends SIGTERM to the program. The other processes get SIGTERM when the \
+                program has ended, or after 5 seconds, so that a script can clean up. The lock is held until all \
+                have ended.
+                - If no renewal succeeds for 90 percent of the TTL, 'lock' sends SIGTERM to all processes. SIGKILL \
+                follows after another 5 percent of the TTL, or after 5 seconds if that is sooner. So the processes \
+                end before another client can get the lock. The exit code is 5.
+                - If a client deletes the key or revokes the lease, 'lock' ends the processes in the same way at its \
+                next check. It checks once a second, so the next owner may already be running.
+                - If 'lock' itself gets SIGKILL, the processes continue without the lock. Use the fencing token to \
+                protect against that.
+
+                On Linux, 'lock' finds processes whose parent has ended by the inherited variable PAXOSKV_LOCK_JOB.
+
+                JSON fields: key, lease, revision.
+
+                Examples:
+                  paxoskv lock backup                     # until Ctrl-C
+                  paxoskv lock backup --wait 10s -- true
+                  paxoskv lock backup -- tar -cf backup.tar data
+                """)
 public final class LockCommand extends ClientCommand {
     @Option(
             names = "--ttl",
             paramLabel = "DURATION",
             converter = Quantities.Seconds.class,
             defaultValue = "60s",
-            description = "Release the lock after this time if this command loses its connection (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "The TTL of the lease. The cluster releases the lock after this time if this command loses"
+                    + " its connection (default: ${DEFAULT-VALUE}).")
     private long ttl;
 
     @Option(
             names = "--wait",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
-            description = "Exit with 4 if the lock is not free within this time; 0 tries once (default: no limit).")
+            description = "If the lock is not free within this time, leave the queue, run no program, and exit with"
+                    + " 4. 0 tries once. If no member answers, the command can take up to --timeout longer, and"
+                    + " exits with 5 (default: no limit).")
     private @Nullable Duration wait;
 
     @Option(
@@ -59,7 +84,7 @@ public final class LockCommand extends ClientCommand {
                     + " instead of at most 5 seconds.")
     private boolean awaitsBackground;
 
-    @Parameters(index = "0", paramLabel = "NAME")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock.")
     private String name = "";
 
     @Parameters(index = "1..*", paramLabel = "PROGRAM", description = "Run this program while the lock is held.")

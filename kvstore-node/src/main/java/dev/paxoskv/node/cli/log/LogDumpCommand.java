@@ -28,14 +28,19 @@ import picocli.CommandLine.Parameters;
         name = "dump",
         customSynopsis = "paxoskv log dump [OPTION...] (DATA_DIR | --data-dir=DIR)",
         description = "Print the log, from the oldest entry to the first gap.",
-        footer = {
-            "",
-            "Each line shows the log index, the ballot (round@member) and the entry. A '?' marks entries that this node",
-            "accepted without knowing whether they are committed.",
-            "",
-            "Examples:",
-            "  paxoskv log dump data"
-        })
+        footer = """
+                Each line shows the log index, the ballot ('round@member') and the entry. A '?' marks an entry that \
+                the node has accepted without knowing whether it is committed.
+
+                In JSON, the field 'type' says what each object is:
+
+                - 'header' has 'member_id', 'cluster_id', 'promised', 'commit_index' and 'applied_index'.
+                - 'entry' has 'log_index', 'committed', 'ballot' and 'entry'.
+                - 'end' has 'last_index' and 'entries_after_gap'.
+
+                Examples:
+                  paxoskv log dump data
+                """)
 public final class LogDumpCommand implements Callable<Integer> {
     private final Console console;
 

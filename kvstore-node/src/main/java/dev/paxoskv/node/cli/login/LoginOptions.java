@@ -41,7 +41,8 @@ public final class LoginOptions {
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
-            description = "Use a token of 'paxoskv login' instead of a password. Default: $PAXOSKV_TOKEN.")
+            description = "Log in with a token from 'paxoskv login' or from an identity provider, instead of a"
+                    + " password. Default: $PAXOSKV_TOKEN.")
     private @Nullable String token;
 
     @Option(

@@ -14,7 +14,8 @@ final class ChangeOptions {
 
     @Option(
             names = "--no-wait",
-            description = "Do not wait for other changes to complete, nor until this change is in force.")
+            description = "Do not wait for a previous change, or for this change to complete. 'member switchover'"
+                    + " rejects this option.")
     private boolean noWait;
 
     @Option(
@@ -22,7 +23,8 @@ final class ChangeOptions {
             paramLabel = "DURATION",
             converter = Quantities.Seconds.class,
             defaultValue = "5m",
-            description = "Maximum total time to wait (default: ${DEFAULT-VALUE}).")
+            description = "The time limit for the whole command. After it, the command exits with 5, or with the code"
+                    + " of the last rejection (default: ${DEFAULT-VALUE}).")
     private long waitSeconds;
 
     @Mixin

@@ -8,9 +8,8 @@ final class EpochOption {
     @Option(
             names = "--expected-epoch",
             paramLabel = "N",
-            description =
-                    "Change only the configuration of this epoch, else exit with code 4 (default: the configuration"
-                            + " that is in force when the command starts).")
+            description = "Make the change only if the membership configuration has this epoch, else exit with code 4"
+                    + " (default: the epoch when the command starts).")
     private @Nullable Long epoch;
 
     @Nullable Long epoch() {

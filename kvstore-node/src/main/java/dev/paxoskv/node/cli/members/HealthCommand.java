@@ -28,18 +28,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code paxoskv health}: checks that each endpoint serves a linearizable read, which requires a quorum. */
-@Command(
-        name = "health",
-        description = "Check that every endpoint serves linearizable reads. Exit code 5 if one does not.",
-        footer = {
-            "",
-            "The command reads the key \"health\", which does not have to exist.",
-            "The exit code is also 5 if the endpoints belong to different clusters.",
-            "",
-            "Examples:",
-            "  paxoskv health",
-            "  paxoskv health --cluster --timeout 2   # all members"
-        })
+@Command(name = "health", description = "Check that each endpoint serves linearizable reads.", footer = """
+                The command times a linearizable read of the key 'health', which does not have to exist. Such a read \
+                needs a quorum, so the result shows whether the cluster serves clients. The command asks all \
+                endpoints at the same time, and waits up to --timeout for each.
+
+                It exits with 5 if a read fails. It also exits with 5 if the endpoints belong to different clusters, \
+                and then prints each cluster id with its endpoints.
+
+                Examples:
+                  paxoskv health
+                  paxoskv health --cluster --timeout 2   # all members
+                """)
 public final class HealthCommand extends ClientCommand {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;

@@ -22,14 +22,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         description = "Add a running node to the cluster as a learner, and wait until it has caught up.",
-        footer = {
-            "",
-            "A learner receives the log but does not vote. 'member promote' or --voter makes it a voter.",
-            "It is safe to repeat the command: completed steps are skipped.",
-            "",
-            "Examples:",
-            "  paxoskv member add http://node-4:4000 --voter"
-        })
+        footer = """
+                A learner receives the log but does not vote. 'paxoskv member promote' or --voter makes it a voter. \
+                It is safe to repeat the command, because it skips completed steps.
+
+                Examples:
+                  paxoskv member add http://node-4:4000 --voter
+                """)
 public final class MemberAddCommand extends ClientCommand {
     @Mixin
     private ChangeOptions options = new ChangeOptions();

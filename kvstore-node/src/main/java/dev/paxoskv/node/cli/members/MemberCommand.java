@@ -9,13 +9,17 @@ import picocli.CommandLine.Command;
         name = "member",
         description = "List, add, change and remove members of the cluster.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Examples:",
-            "  paxoskv member list",
-            "  paxoskv member add http://node-4:4000 --voter",
-            "  paxoskv member remove n4"
-        })
+        footer = """
+                Each change is made at most once, so it is safe to repeat a command. If another administrator \
+                changes the members at the same time, a command can exit with 4.
+
+                The JSON of a change has the fields 'member_id', 'name', 'role' and 'config_epoch'.
+
+                Examples:
+                  paxoskv member list
+                  paxoskv member add http://node-4:4000 --voter
+                  paxoskv member remove n4
+                """)
 public final class MemberCommand {
     private MemberCommand() {}
 

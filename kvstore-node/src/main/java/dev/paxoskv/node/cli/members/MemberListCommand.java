@@ -17,19 +17,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv member list}: prints the members and their progress as the leader sees it. */
-@Command(
-        name = "list",
-        description = "List the members, as the leader sees them.",
-        footer = {
-            "",
-            "CONNECTED: whether the leader receives messages from the member. LAG: the number of committed log entries"
-                    + " that the member does not have yet. A"
-                    + " dash: the command could not reach the leader at its announced HTTP address.",
-            "",
-            "Examples:",
-            "  paxoskv member list",
-            "  paxoskv member list -o wide             # with all addresses"
-        })
+@Command(name = "list", description = "List the members, as the leader sees them.", footer = """
+                CONNECTED shows whether the leader has heard from the member within an election timeout. LAG is the \
+                number of committed log entries that the member does not have yet. A dash means that the command \
+                could not reach the leader at its announced HTTP address.
+
+                Examples:
+                  paxoskv member list
+                  paxoskv member list -o wide             # with all addresses
+                """)
 public final class MemberListCommand extends ClientCommand {
     @Mixin
     private Output output = new Output();

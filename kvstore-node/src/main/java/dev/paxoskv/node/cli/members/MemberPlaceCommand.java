@@ -32,21 +32,24 @@ import picocli.CommandLine.Parameters;
             "         (--zone=ZONE | --host=HOST | --leader-priority=N)..."
         },
         description = "Change the zone, host or leader priority of a member until it restarts.",
-        footer = {
-            "",
-            "To keep them, also set --member-zone, --member-host and --leader-priority of its node.",
-            "",
-            "Examples:",
-            "  paxoskv member place n1 --zone east --leader-priority 10"
-        })
+        footer = """
+                To keep the values after a restart, also give the node --member-zone, --member-host and \
+                --leader-priority.
+
+                Examples:
+                  paxoskv member place n1 --zone east --leader-priority 10
+                """)
 public final class MemberPlaceCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "MEMBER", description = "The name or id of the member.")
     private String member = "";
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Its zone; empty for none.")
+    @Option(names = "--zone", paramLabel = "ZONE", description = "The member's zone; empty for none.")
     private @Nullable String zone;
 
-    @Option(names = "--host", paramLabel = "HOST", description = "Its machine; empty for the host of its peer address.")
+    @Option(
+            names = "--host",
+            paramLabel = "HOST",
+            description = "The member's machine; empty for the host of its peer address.")
     private @Nullable String host;
 
     @Option(
@@ -95,7 +98,8 @@ public final class MemberPlaceCommand extends ClientCommand {
         try {
             Answer answer = client.ask(address, ClusterCalls.place(new AdminWire.Place(id, zone, host, priority)));
             if (answer.status() == 404) {
-                throw new CommandFailure(ExitCode.ERROR, member + " has a version without placements: upgrade it");
+                throw new CommandFailure(
+                        ExitCode.ERROR, member + " runs a release without zones and priorities: upgrade it");
             }
             if (!answer.isSuccess()) {
                 throw Problem.of(answer).asException(true);

@@ -10,14 +10,16 @@ import picocli.CommandLine.Command;
 @Command(
         name = "remove",
         description = "Remove a member permanently. If it is the leader, the leadership is transferred first.",
-        footer = {
-            "",
-            "The id of a removed member is never used again. To use its machine again, start a node there with an empty"
-                    + " data directory, and add it.",
-            "",
-            "Examples:",
-            "  paxoskv member remove n4"
-        })
+        footer = """
+                The id of a removed member is never used again. To use its machine again, start a node there with an \
+                empty data directory, and add it.
+
+                To repeat the command, give the member's id. Its name is unknown after the removal, which results in \
+                exit code 3.
+
+                Examples:
+                  paxoskv member remove n4
+                """)
 public final class MemberRemoveCommand extends MemberChangeCommand {
 
     MemberRemoveCommand(Console console) {

@@ -24,16 +24,19 @@ import picocli.CommandLine.Option;
 /** {@code paxoskv member switchover}: takes the steps of a {@link Switchover}. */
 @Command(
         name = "switchover",
-        description = "Make the members of some zones the voters, and all others learners.",
-        footer = {
-            "",
-            "Both sites must be running. After an interruption, repeat the command, or name the old zones to go back.",
-            "",
-            "Examples:",
-            "  paxoskv member switchover --zone west --dry-run",
-            "  paxoskv member switchover --zone west",
-            "  paxoskv member switchover --zone west-a,west-b,west-c"
-        })
+        description = "Make the members of the given zones the only voters, and all other members learners.",
+        footer = """
+                Both sites must be running. After an interruption, repeat the command, or name the old zones to go \
+                back. The command exits with 4 if a check fails, and with 3 if a zone is unknown.
+
+                JSON fields: zones, zone, dry_run, config_epoch, voters, steps. 'zone' has the same names as \
+                'zones', separated by commas.
+
+                Examples:
+                  paxoskv member switchover --zone west --dry-run
+                  paxoskv member switchover --zone west
+                  paxoskv member switchover --zone west-a,west-b,west-c
+                """)
 public final class MemberSwitchoverCommand extends ClientCommand {
     @Option(
             names = "--zone",

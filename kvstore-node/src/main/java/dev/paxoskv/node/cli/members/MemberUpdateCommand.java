@@ -20,15 +20,13 @@ import picocli.CommandLine.Option;
             "          --grpc=HOST:PORT)..."
         },
         description = "Change the name or the addresses of a member.",
-        footer = {
-            "",
-            "The member keeps its id and its data. Restart its node with the new name and addresses afterwards; the"
-                    + " other",
-            "members connect to the new addresses from now on.",
-            "",
-            "Examples:",
-            "  paxoskv member update n4 --http node-9:4000"
-        })
+        footer = """
+                The member keeps its id and its data. The other members connect to the new addresses at once, so \
+                restart the node with the new name and addresses afterwards.
+
+                Examples:
+                  paxoskv member update n4 --http node-9:4000
+                """)
 @SuppressWarnings("unused") // picocli sets the fields
 public final class MemberUpdateCommand extends MemberChangeCommand {
 

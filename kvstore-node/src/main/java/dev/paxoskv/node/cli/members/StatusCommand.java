@@ -35,17 +35,22 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code paxoskv status}: prints the status of all endpoints, which it asks in parallel. */
-@Command(
-        name = "status",
-        description = "Show endpoint status. Exit code 5 if an endpoint does not respond or is not ready.",
-        footer = {
-            "",
-            "The exit code is also 5 if the endpoints belong to different clusters.",
-            "",
-            "Examples:",
-            "  paxoskv status",
-            "  paxoskv status --cluster -o wide        # all members, all columns"
-        })
+@Command(name = "status", description = "Show the status of each endpoint.", footer = """
+                The command asks all endpoints at the same time, and waits up to --timeout for each. It prints one \
+                line per node, with the reason if the node does not answer. The columns are fields of the REST route \
+                '/api/v1/cluster':
+
+                - LAG is the number of committed log entries that the node has not applied yet.
+                - CONFIG (with -o wide) is 'pending' during a membership change.
+                - LEVEL (with -o wide) is the feature level.
+
+                The command exits with 5 if an endpoint does not answer or is not ready. It also exits with 5 if the \
+                endpoints belong to different clusters, and then prints each cluster id with its endpoints.
+
+                Examples:
+                  paxoskv status
+                  paxoskv status --cluster -o wide        # all members, all columns
+                """)
 public final class StatusCommand extends ClientCommand {
     @Option(
             names = "--cluster",

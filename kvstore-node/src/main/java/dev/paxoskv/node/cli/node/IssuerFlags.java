@@ -29,7 +29,7 @@ final class IssuerFlags {
     @Option(
             names = "--oidc-username-prefix",
             paramLabel = "TEXT",
-            description = "What goes before this name (default: oidc:); - for nothing.")
+            description = "The prefix for the user names in the provider's tokens (default: 'oidc:'); '-' for none.")
     private @Nullable String userPrefix;
 
     @Option(names = "--oidc-groups-claim", paramLabel = "CLAIM", description = "The claim with the groups of the user.")
@@ -38,7 +38,7 @@ final class IssuerFlags {
     @Option(
             names = "--oidc-groups-prefix",
             paramLabel = "TEXT",
-            description = "What goes before the name of a group (default: oidc:); - for nothing.")
+            description = "The prefix for the group names in the provider's tokens (default: 'oidc:'); '-' for none.")
     private @Nullable String groupsPrefix;
 
     @Option(

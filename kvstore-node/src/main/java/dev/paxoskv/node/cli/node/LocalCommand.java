@@ -21,20 +21,25 @@ import picocli.CommandLine.Option;
 @Command(
         name = "local",
         description = "Run a cluster on this machine, with one process per node, until Ctrl-C.",
-        footer = {
-            "",
-            "Node i listens on port 4000+i for HTTP, 5000+i for client gRPC and 3000+i for peers, from i = 0.",
-            "",
-            "Examples:",
-            "  paxoskv local --nodes 5",
-            "  paxoskv local --detach                  # stop the nodes with --stop"
-        })
+        footer = """
+                Node i, counted from 0, listens on port 4000+i for HTTP, 5000+i for client gRPC and 3000+i for \
+                peers. Without --detach, Ctrl-C or SIGTERM stops the nodes, and the command exits with 0 if all \
+                nodes exited with 0.
+
+                Examples:
+                  paxoskv local --nodes 5
+                  paxoskv local --detach                  # stop the nodes with --stop
+                """)
 public final class LocalCommand implements Callable<Integer> {
     private static final int MOST_NODES = 9;
 
     private final Console console;
 
-    @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "Number of nodes (default: 3).")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "The number of nodes, from 1 to 9 (default: 3).")
     private int nodes = 3;
 
     @Option(

@@ -44,31 +44,35 @@ import picocli.CommandLine.Option;
  * {@code paxoskv node}: runs one node in this process until it is stopped. Flags become configuration properties, so every
  * setting can be given by flag, environment variable or file.
  */
-@Command(
-        name = "node",
-        description = "Run a node.",
-        footer = {
-            "",
-            "Either  node --cluster FILE --index N",
-            "or      node --id 1 --addr :5001 --peers 2=localhost:5002,3=localhost:5003",
-            "or no options, for a single node on HTTP 4000, client gRPC 5000 and peers 3000;",
-            "or      node --join --name n4 --seeds a:3000,b:3000 --peer-addr d:3000 to be added to a cluster.",
-            "Default ports depend on the peer port P: HTTP P+1000, client gRPC P+2000.",
-            "",
-            "Examples:",
-            "  paxoskv node --data data",
-            "  paxoskv node --ephemeral",
-            "  paxoskv node --join --name n4 --seeds a:3000,b:3000 --peer-addr d:3000"
-        })
+@Command(name = "node", description = "Run a node in the foreground, until Ctrl-C or SIGTERM.", footer = """
+                Without options, the command runs a single node on the ports 4000 (HTTP), 5000 (client gRPC) and \
+                3000 (peers). With another peer port P, the defaults are P+1000 for HTTP and P+2000 for client gRPC.
+
+                To form a new cluster, give each node either --cluster and --index, or --id, --addr and --peers. To \
+                add a node to an existing cluster, start it with --join, and run 'paxoskv member add'.
+
+                The command exits with 0 after an orderly stop, and with 2 if the configuration is invalid. It exits \
+                with 1 if the node could not start, had to stop, or failed to stop cleanly.
+
+                Examples:
+                  paxoskv node --data data
+                  paxoskv node --ephemeral
+                  paxoskv node --cluster cluster.json --index 0
+                  paxoskv node --id 1 --addr :5001 --peers 2=localhost:5002,3=localhost:5003
+                  paxoskv node --join --name n4 --seeds a:3000,b:3000 --peer-addr d:3000
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class NodeCommand implements Callable<Integer> {
     private static final int MOST_REASONS = 5;
     private static final int QUARKUS_BODY_BYTES = 10 << 20;
 
-    @Option(names = "--cluster", paramLabel = "FILE", description = "A JSON file that lists the cluster.")
+    @Option(names = "--cluster", paramLabel = "FILE", description = "A JSON file that lists the nodes of the cluster.")
     private @Nullable String clusterFile;
 
-    @Option(names = "--index", paramLabel = "N", description = "The index of this node in that file, from 0.")
+    @Option(
+            names = "--index",
+            paramLabel = "N",
+            description = "The index of this node in the file of --cluster, from 0.")
     private @Nullable Integer index;
 
     @Option(names = "--id", paramLabel = "N", description = "The number of this node, from 1.")
@@ -83,10 +87,14 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--peers",
             paramLabel = "LIST",
-            description = "The other nodes: N=host:port of their client gRPC, ...")
+            description = "The other nodes, separated by commas, each as N=HOST:PORT with its number and its client"
+                    + " gRPC address.")
     private @Nullable String peers;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "The name of this node (default: n and its number).")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The name of this node (default: 'n' followed by its number).")
     private @Nullable String name;
 
     @Option(names = "--member-zone", paramLabel = "ZONE", description = "The zone in which this node runs.")
@@ -95,7 +103,7 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--member-host",
             paramLabel = "HOST",
-            description = "The machine on which it runs (default: the host of its peer address).")
+            description = "The machine on which this node runs (default: the host of its peer address).")
     private @Nullable String host;
 
     @Option(
@@ -110,7 +118,8 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "LIST",
-            description = "Peer addresses of existing members: host:port, ... Default: the other nodes given.")
+            description = "The peer addresses of existing members, separated by commas (default: the other nodes that"
+                    + " the options name).")
     private @Nullable String seeds;
 
     @Option(
@@ -161,7 +170,8 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--allowed-hosts",
             paramLabel = "LIST",
-            description = "More host names that HTTP clients may use for this node: kv.example.org,*.example.org.")
+            description = "More host names that HTTP clients may use for this node, such as"
+                    + " 'kv.example.org,*.example.org'.")
     private @Nullable String allowedHosts;
 
     @Mixin

@@ -13,7 +13,7 @@ final class TlsFlags {
             description = "This node's certificate (PEM). With it, all ports use TLS.")
     private @Nullable String tlsCert;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key of that certificate (PEM).")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key of --tls-cert (PEM).")
     private @Nullable String tlsKey;
 
     @Option(
@@ -25,8 +25,8 @@ final class TlsFlags {
     @Option(
             names = "--tls-mode",
             paramLabel = "MODE",
-            description =
-                    "required (default), or optional: also accept plain text, to enable TLS in a running cluster.")
+            description = "'required' (default), or 'optional' to also accept plain text while you enable TLS in a"
+                    + " running cluster.")
     private @Nullable String tlsMode;
 
     @Option(
@@ -49,13 +49,13 @@ final class TlsFlags {
     @Option(names = "--peer-tls-cert", paramLabel = "FILE", description = "A separate certificate for peers (PEM).")
     private @Nullable String peerCert;
 
-    @Option(names = "--peer-tls-key", paramLabel = "FILE", description = "The private key of that certificate (PEM).")
+    @Option(names = "--peer-tls-key", paramLabel = "FILE", description = "The private key of --peer-tls-cert (PEM).")
     private @Nullable String peerKey;
 
     @Option(
             names = "--peer-tls-ca",
             paramLabel = "FILE",
-            description = "The CA certificates that verify such certificates (PEM).")
+            description = "The CA certificates that verify the certificates of peers (PEM).")
     private @Nullable String peerCa;
 
     /** The settings by name; null for those that were not given. */

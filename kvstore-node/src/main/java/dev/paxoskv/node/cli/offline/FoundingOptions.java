@@ -34,19 +34,20 @@ final class FoundingOptions {
     @Option(
             names = "--cluster-id",
             paramLabel = "NEW",
-            description =
-                    "The id of the new cluster: 16 hexadecimal digits that no other cluster has (default: random)."
-                            + " With this option it is safe to repeat the command: a completed run changes nothing.")
+            description = "The id of the new cluster: 16 random hexadecimal digits, not all 0 (default: random). Give"
+                    + " the same id to each attempt, so that a script can safely repeat the command: after a"
+                    + " completed run, it changes nothing.")
     private @Nullable String clusterId;
 
     @Option(
             names = "--replaces",
             paramLabel = "OLD",
             defaultValue = "${env:PAXOSKV_REPLACES}",
-            description =
-                    "The id of the cluster that the new one replaces, or 'none'. If --peer is the address of an old"
-                            + " member, the other old members stop serving when they reach it, even a majority."
-                            + " Default: $PAXOSKV_REPLACES, or else none, except for 'recover' at the address of a member.")
+            description = "The id of the cluster that the new one replaces, with or without leading zeros, or 'none'."
+                    + " If --peer is the address of an old member, spelled as in the old member list, the other"
+                    + " old members stop serving when they reach the new node, even if they are a majority."
+                    + " Default: $PAXOSKV_REPLACES. Without both, 'recover' at the address of a member replaces"
+                    + " the lost cluster, and any other run replaces none.")
     private @Nullable String replaces;
 
     @Option(
@@ -59,10 +60,10 @@ final class FoundingOptions {
     @Option(
             names = "--bump-revision",
             paramLabel = "N",
-            description =
-                    "Add N to the revision, so that the new cluster uses no revision that clients have seen in the old"
-                            + " one (default: up to a number that grows with the time; 0 for snapshots of etcd). With 0,"
-                            + " old revisions can still be read.")
+            description = "Add N to the revision, so that the new cluster reuses no revision that clients have seen."
+                    + " With 0, old revisions can still be read. By default, the new revision is 200,000 times the"
+                    + " seconds since the start of 2026; if the old revision is higher, the command warns and adds"
+                    + " 1,000,000,000. For a snapshot of etcd, the default is 0.")
     private @Nullable Long addedRevisions;
 
     @Mixin
@@ -113,7 +114,7 @@ final class FoundingOptions {
             return origin.hasMemberAt(peer)
                     ? Optional.empty()
                     : Optional.of("--replaces stops the old members only if --peer is the address of one of them,"
-                            + " but this data lists no member at " + peer + ". Keep them off");
+                            + " but this data lists no member at " + peer + ". Keep the old members stopped");
         }
         // the recovery of an only member leaves nobody to stop
         return origin.cluster()

@@ -26,9 +26,8 @@ final class QuorumCheck {
             names = "--tls-cert",
             paramLabel = "FILE",
             defaultValue = "${env:PAXOSKV_TLS_CERT_FILE}",
-            description =
-                    "The certificate (PEM) that the node shows its peers. With it, the command can ask members with"
-                            + " TLS whether they still serve. Default: $PAXOSKV_TLS_CERT_FILE.")
+            description = "The certificate (PEM) that the node presents to its peers. The command needs it to ask"
+                    + " members that use TLS whether they still serve. Default: $PAXOSKV_TLS_CERT_FILE.")
     private @Nullable Path certificate;
 
     @Option(
@@ -64,9 +63,9 @@ final class QuorumCheck {
                     .anyMatch(each -> ListedPeer.same(each.peerAddress(), founder.peerAddress()))) {
                 throw refusal(
                         serving,
-                        "To replace it would discard writes that it has acknowledged. " + advice
+                        "Replacing it would discard writes that it has acknowledged. " + advice
                                 + ". To look at this data in a cluster of its own, give new addresses and --replaces"
-                                + " none. To replace the cluster all the same, first stop all its members");
+                                + " none. To replace the cluster anyway, first stop all its members");
             }
         }
     }
@@ -93,7 +92,7 @@ final class QuorumCheck {
             console.err()
                     .println("warning: cannot check whether cluster " + cluster + " still serves, because "
                             + String.join(", ", result.rejecting())
-                            + " rejected the question. Make sure that its members"
+                            + " rejected the request. Make sure that its members"
                             + " are stopped. With TLS, the check needs the node's --tls-cert, --tls-key and --tls-ca");
         }
         if (result.serving().isEmpty() && !result.silent().isEmpty()) {

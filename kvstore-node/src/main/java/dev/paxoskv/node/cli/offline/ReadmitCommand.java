@@ -22,17 +22,30 @@ import picocli.CommandLine.Option;
 /** {@code paxoskv readmit}: ends the exclusion of a stopped node. */
 @Command(
         name = "readmit",
-        description = "Show why a stopped node is out of service, and overrule that with --force.",
-        footer = {
-            "",
-            "Use it to keep a second cluster whose rival is gone for good. For another cause, it can lose",
-            "acknowledged writes, and members that still have the evidence exclude the node again. It refuses",
-            "while the other cluster serves, or while the other members serve without this one.",
-            "",
-            "Examples:",
-            "  paxoskv readmit --data-dir data",
-            "  paxoskv readmit --data-dir data --force"
-        })
+        description = "Show why a stopped node is excluded from its cluster, and end the exclusion with --force.",
+        footer = """
+                A node excludes itself, and rejects all requests, if it cannot safely serve as a member. The command \
+                prints the cause, and exits with 1 if the node is excluded. --force clears that cause, and prints \
+                the next one if there is any. Its effect depends on the cause:
+
+                - If the node has met a second cluster ('second_cluster'), use --force only if that cluster is \
+                permanently gone. The node then replaces that cluster, as a recovered node does: it stops the nodes \
+                of that cluster that return at a member's address. It stays excluded if, at its next start, that \
+                cluster serves, or another cluster serves at one of that cluster's addresses. It ignores any further \
+                clusters that it has met, so keep their nodes stopped.
+                - If the node's data was rolled back, or differs from that of the other members, --force can lose \
+                acknowledged writes. Members that still have the evidence exclude the node again.
+                - If the member was removed, it cannot be readmitted.
+
+                --force changes nothing and exits with 4 while the second cluster serves, or while the other members \
+                serve without this one. If the members use TLS, this check needs --tls-cert, --tls-key and --tls-ca.
+
+                In JSON, 'out' is true if the node is excluded, and 'reason' then has the cause.
+
+                Examples:
+                  paxoskv readmit --data-dir data
+                  paxoskv readmit --data-dir data --force
+                """)
 public final class ReadmitCommand implements Callable<Integer> {
     private final Console console;
 
@@ -43,7 +56,9 @@ public final class ReadmitCommand implements Callable<Integer> {
             description = "The data directory of the node, which must be stopped.")
     private Path directory = Path.of("");
 
-    @Option(names = "--force", description = "End the cause that the command shows without this option.")
+    @Option(
+            names = "--force",
+            description = "Clear the cause of the exclusion that the command shows without this option.")
     private boolean force;
 
     @Mixin
@@ -77,10 +92,10 @@ public final class ReadmitCommand implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.ERROR,
                     force
-                            ? "one cause has ended, but the node is still out: " + reason.get()
-                            : reason.get() + ".\nNothing was changed. To overrule this cause, add --force");
+                            ? "one cause is cleared, but the node is still excluded: " + reason.get()
+                            : reason.get() + ".\nNothing was changed. To clear this cause, add --force");
         }
-        output.print(console, List.of("Nothing keeps the node out. Start it."), () -> json);
+        output.print(console, List.of("The node is not excluded. Start it."), () -> json);
         return ExitCode.OK;
     }
 }

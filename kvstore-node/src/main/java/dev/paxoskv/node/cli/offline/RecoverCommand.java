@@ -34,21 +34,32 @@ import picocli.CommandLine.Option;
             "paxoskv recover [OPTION...] --data-dir=DIR",
             "         (--dry-run | --acknowledge-data-loss=CLUSTER_ID)"
         },
-        description = "Recover from the permanent loss of quorum: make the data directory of a surviving node the first"
-                + " member of a new cluster.",
-        footer = {
-            "",
-            "With --dry-run, only print what the directory contains. If several nodes survived, recover the one with",
-            "the highest last_index. Writes that only the lost nodes had are lost, even acknowledged",
-            "ones. Stop every node of the old cluster first: the command refuses while one of them serves.",
-            "They join the new cluster only with --keep-members.",
-            "The old data is kept in before-recovery-N in the directory. If the command is interrupted, run it again.",
-            "",
-            "Examples:",
-            "  paxoskv recover --data-dir data --dry-run",
-            "  paxoskv recover --data-dir data --acknowledge-data-loss dbfb6879412ac064 \\",
-            "      --replaces dbfb6879412ac064"
-        })
+        description = "Recover from a permanent quorum loss, with the data directory of a surviving node.",
+        footer = """
+                The node becomes the first member of a new cluster. Writes that only the lost nodes had are lost, \
+                even acknowledged ones. If several nodes survived, run --dry-run on each, and recover the one with \
+                the highest 'last_index'.
+
+                First stop every node of the old cluster. Before the command replaces that cluster, it checks that \
+                the cluster does not serve, and exits with 4 if it does. If the members use TLS, the check needs \
+                --tls-cert, --tls-key and --tls-ca. The old nodes join the new cluster only with --keep-members.
+
+                The command keeps the old data in the subdirectory 'before-recovery-N'. If it is interrupted, run it \
+                again.
+
+                The JSON has the fields of 'paxoskv snapshot restore', and 'kept', which is the location of the old \
+                data. With --dry-run, it has 'cluster_id', 'member_id', 'config_epoch', 'voters', 'removed', \
+                'commit_index' and these fields:
+
+                - 'empty' is true if the directory never belonged to a cluster.
+                - 'rolled_back' is true if the node has detected that it lacks data.
+                - 'last_index' is the log index from which the directory can continue.
+
+                Examples:
+                  paxoskv recover --data-dir data --dry-run
+                  paxoskv recover --data-dir data --acknowledge-data-loss dbfb6879412ac064 \\
+                      --replaces dbfb6879412ac064
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class RecoverCommand implements Callable<Integer> {
     private final Console console;
@@ -68,8 +79,8 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--keep-members",
-            description = "Reserve a place for each other member. When its node starts, it moves its data to"
-                    + " before-recovery-N, and joins the new cluster. Never use this for a rehearsal.")
+            description = "Let the other members join the new cluster automatically. When such a node starts, it"
+                    + " moves its data to 'before-recovery-N' and joins. Never use this option for a rehearsal.")
     private boolean keepsMembers;
 
     @Option(
@@ -91,25 +102,25 @@ public final class RecoverCommand implements Callable<Integer> {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "The name of the new cluster's only node (default: as before).")
+            description = "The name of the new cluster's only node (default: unchanged).")
     private @Nullable String name;
 
     @Option(
             names = {"--peer", "--peer-addr"},
             paramLabel = "HOST:PORT",
-            description = "Its address for other nodes (default: as before).")
+            description = "The node's address for other nodes (default: unchanged).")
     private @Nullable String peer;
 
     @Option(
             names = {"--http", "--http-addr"},
             paramLabel = "HOST:PORT",
-            description = "Its address for REST clients (default: as before).")
+            description = "The node's address for REST clients (default: unchanged).")
     private @Nullable String http;
 
     @Option(
             names = {"--grpc", "--grpc-addr"},
             paramLabel = "HOST:PORT",
-            description = "Its address for gRPC clients (default: as before).")
+            description = "The node's address for gRPC clients (default: unchanged).")
     private @Nullable String grpc;
 
     @Mixin
@@ -179,7 +190,7 @@ public final class RecoverCommand implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--keep-members needs a current member that keeps its peer address and replaces cluster " + old
-                            + ". Leave it out for a copy. Nothing was changed");
+                            + ". To make a copy of the cluster, omit the option. Nothing was changed");
         }
         if (!allowsRolledBack && SavedStanding.isRolledBack(directory, survivor.member())) {
             throw new CommandFailure(
@@ -265,12 +276,14 @@ public final class RecoverCommand implements Callable<Integer> {
         ObjectNode json = FoundedReport.json(recovery.founded());
         recovery.kept().ifPresent(kept -> json.put("kept", kept.toString()));
         String warning = (stopsOldMembers
-                        ? "\nThe members of the replaced cluster stop serving when they reach this node. Keep them off"
-                        : "\nThis node does not stop a majority of the old members. Unless it is a copy, keep them off")
-                + ", and take their addresses from all clients: together they could still serve the old data.";
+                        ? "\nThe members of the replaced cluster stop serving when they reach this node."
+                                + " Keep them stopped"
+                        : "\nA majority of the old members can serve in spite of this node. Unless this cluster is only"
+                                + " a copy, keep them stopped")
+                + ", and remove their addresses from all clients: together they could still serve the old data.";
         String text = describe(recovery.survivor()) + "\n" + FoundedReport.text(recovery.founded())
                 + (keepsMembers
-                        ? "\nKeep the other nodes off until this one serves and they can reach it: together they"
+                        ? "\nKeep the other nodes stopped until this one serves and they can reach it: together they"
                                 + " could still serve the old data, and take writes that the new cluster never gets."
                         : warning)
                 + recovery.kept()

@@ -52,21 +52,21 @@ public final class RestoreOptions {
             names = {"--peer", "--peer-addr"},
             paramLabel = "HOST:PORT",
             required = true,
-            description = "Its address for other nodes.")
+            description = "The node's address for other nodes.")
     private String peer = "";
 
     @Option(
             names = {"--http", "--http-addr"},
             paramLabel = "HOST:PORT",
             required = true,
-            description = "Its address for REST clients.")
+            description = "The node's address for REST clients.")
     private String http = "";
 
     @Option(
             names = {"--grpc", "--grpc-addr"},
             paramLabel = "HOST:PORT",
             required = true,
-            description = "Its address for gRPC clients.")
+            description = "The node's address for gRPC clients.")
     private String grpc = "";
 
     @Option(
@@ -142,7 +142,7 @@ public final class RestoreOptions {
             public void follow(EtcdSnapshot snapshot) throws IOException {
                 if (founding.bumpOfEtcd().addedTo(0) != 0) {
                     throw new CommandFailure(
-                            ExitCode.USAGE, "--follow keeps the revisions of etcd: leave out --bump-revision");
+                            ExitCode.USAGE, "--follow keeps the revisions of etcd: omit --bump-revision");
                 }
                 checkQuorum(console, only, List.of());
                 RestoreResult restored = Restore.following(snapshot, founding.engine(), directory, only, cluster);
@@ -191,8 +191,8 @@ public final class RestoreOptions {
         }
         String text = FoundedReport.text(restored)
                 + (founding.stopsOldMembers(restored)
-                        ? "\nThe members of the replaced cluster stop serving when they reach this node. Keep them off,"
-                                + " and take their addresses from all clients."
+                        ? "\nThe members of the replaced cluster stop serving when they reach this node."
+                                + " Keep them stopped, and remove their addresses from all clients."
                         : "");
         founding.output().print(console, text, FoundedReport.cluster(restored), () -> FoundedReport.json(restored));
         founding.checkReplaced(console, directory, restored, false);

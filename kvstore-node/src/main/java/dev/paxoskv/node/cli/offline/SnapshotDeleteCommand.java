@@ -20,13 +20,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         description = "Delete a snapshot file, and the incomplete file (FILE.part) of an interrupted save.",
-        footer = {
-            "",
-            "A file that is not a snapshot is not deleted. If the file does not exist, the command succeeds.",
-            "",
-            "Examples:",
-            "  paxoskv snapshot delete backup.snapshot"
-        })
+        footer = """
+                The command deletes a file only if it is a snapshot. It succeeds if the file does not exist.
+
+                JSON fields: file, deleted.
+
+                Examples:
+                  paxoskv snapshot delete backup.snapshot
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class SnapshotDeleteCommand implements Callable<Integer> {
     private final Console console;

@@ -35,14 +35,21 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = "Convert a snapshot into one that 'etcdutl snapshot restore' accepts.",
-        footer = {
-            "",
-            "Keys, revisions, history, leases, users and roles are kept. Passwords that were set in PaxosKV, classes and",
-            "quotas are not: the command lists them. It needs temporary space of the size of FILE beside OUT.",
-            "",
-            "Examples:",
-            "  paxoskv snapshot export backup.snapshot --format etcd --to etcd.db"
-        })
+        footer = """
+                The new snapshot keeps the keys, revisions, history, leases, users and roles. It lacks quotas, \
+                classes, and the passwords that were set in PaxosKV, and the command lists those. FILE can also be a \
+                pipe, a gzip file, or a zip archive with one file.
+
+                The command needs temporary space of the size of FILE in the directory of OUT. If OUT is in a \
+                bucket, it uses the system's temporary directory. If the command fails, OUT is unchanged.
+
+                JSON fields: format, revision, compact_revision, versions, leases, users, roles, auth_enabled, \
+                size_bytes, sha256, lost_passwords, lost_quotas, lost_classes. 'lost_passwords' has the names of the \
+                users.
+
+                Examples:
+                  paxoskv snapshot export backup.snapshot --format etcd --to etcd.db
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class SnapshotExportCommand implements Callable<Integer> {
     /** The default of etcd's {@code --quota-backend-bytes}. */

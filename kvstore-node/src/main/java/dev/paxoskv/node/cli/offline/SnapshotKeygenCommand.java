@@ -26,17 +26,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv snapshot keygen FILE}: creates a key file, or adds a key to one. It never drops a key. */
-@Command(
-        name = "keygen",
-        description = "Create or rotate the key that encrypts snapshots and archives.",
-        footer = {
-            "",
-            "The last key of the file encrypts, and all its keys decrypt. It is an identity file of age.",
-            "",
-            "Examples:",
-            "  paxoskv snapshot keygen backup.keys",
-            "  paxoskv snapshot keygen backup.keys --rotate"
-        })
+@Command(name = "keygen", description = "Create or rotate the key that encrypts snapshots and archives.", footer = """
+                The last key in the file encrypts, and all keys in it decrypt. The file is an identity file of the \
+                encryption tool 'age'.
+
+                JSON fields: file, key_id.
+
+                Examples:
+                  paxoskv snapshot keygen backup.keys
+                  paxoskv snapshot keygen backup.keys --rotate
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 final class SnapshotKeygenCommand implements Callable<Integer> {
     private final Console console;

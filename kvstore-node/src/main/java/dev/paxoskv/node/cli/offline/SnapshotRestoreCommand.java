@@ -24,16 +24,25 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = "Restore a snapshot into an empty data directory, as a new cluster of one node.",
-        footer = {
-            "",
-            "The new cluster has a new id, so nodes of the old cluster cannot join it. Start a node with the",
-            "directory, then add members with 'paxoskv member add'.",
-            "If the command is interrupted, run it again. With --cluster-id, this is safe even after it completed.",
-            "",
-            "Examples:",
-            "  paxoskv snapshot restore backup.snapshot --data-dir data \\",
-            "      --name n1 --peer node-1:3000 --http node-1:4000 --grpc node-1:5000"
-        })
+        footer = """
+                The new cluster has a new id, so nodes of the old cluster cannot join it. Start a node with the \
+                directory, and then add members with 'paxoskv member add'. The command reads the same kinds of \
+                snapshot files as 'paxoskv snapshot status'.
+
+                If the command is interrupted, run it again. With --cluster-id, this is safe even after it has \
+                completed: it then changes nothing, exits with 0, and reports 'done_before' as true.
+
+                Before the command replaces a cluster (--replaces), it checks that this cluster does not serve, and \
+                exits with 4 if it does. If the members use TLS, the check needs the files of a node in --tls-cert, \
+                --tls-key and --tls-ca.
+
+                JSON fields: cluster_id, member_id, config_epoch, done_before. If 'done_before' is false, there are \
+                also 'log_index', 'revision', 'keys' and 'from_cluster_id'.
+
+                Examples:
+                  paxoskv snapshot restore backup.snapshot --data-dir data \\
+                      --name n1 --peer node-1:3000 --http node-1:4000 --grpc node-1:5000
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class SnapshotRestoreCommand implements Callable<Integer> {
     private final Console console;
@@ -46,7 +55,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
 
     @Option(
             names = "--follow",
-            description = "For a snapshot of a running etcd: reject writes until 'paxoskv follow cutover'.")
+            description = "Restore a snapshot of a running etcd as a cluster that follows that etcd, and rejects"
+                    + " writes until 'paxoskv follow cutover'. It cannot be combined with --bump-revision.")
     private boolean follow;
 
     @Mixin

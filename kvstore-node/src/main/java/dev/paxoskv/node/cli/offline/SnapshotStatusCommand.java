@@ -22,7 +22,21 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "status",
         description = "Verify a snapshot file, and print its cluster, revision and size.",
-        footer = {"", "Examples:", "  paxoskv snapshot status backup.snapshot"})
+        footer = """
+                The command verifies all checksums, and says whether the snapshot is encrypted. It also accepts a \
+                snapshot of etcd.
+
+                FILE can also be a pipe, a gzip file, or a zip archive with one file. For another compression, pass \
+                a pipe such as '<(zstd -dc FILE)'. A snapshot of etcd that is not a plain local file is first copied \
+                to --work-dir.
+
+                JSON fields: cluster_id, log_index, revision, compact_revision, keys, old_versions, size_bytes, \
+                taken, config_epoch, feature_level, sha256, members. Each of the 'members' has 'member_id', 'name' \
+                and 'role'.
+
+                Examples:
+                  paxoskv snapshot status backup.snapshot
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class SnapshotStatusCommand implements Callable<Integer> {
     private final Console console;

@@ -26,14 +26,16 @@ import picocli.CommandLine.Option;
             "       paxoskv diff [OPTION...] --undo=REVISION [KEY | --prefix=TEXT]"
         },
         description = "Show which keys were created, changed or deleted since a point in time.",
-        footer = {
-            "",
-            "Examples:",
-            "  paxoskv diff --prefix app/ --from 41",
-            "  paxoskv diff --prefix app/ --from -2m -o wide   # with the old and the new value",
-            "  paxoskv diff --prefix /registry/deployments/ --from -2m --decode   # with the changed lines",
-            "  paxoskv diff --prefix app/ --from 10:42 --archive s3://backups/archive"
-        })
+        footer = """
+                The command compares values and leases. Each line says 'created', 'changed' or 'deleted', and names \
+                the key. With -o wide, it also has the old and the current value.
+
+                Examples:
+                  paxoskv diff --prefix app/ --from 41
+                  paxoskv diff --prefix app/ --from -2m -o wide
+                  paxoskv diff --prefix /registry/deployments/ --from -2m --decode
+                  paxoskv diff --prefix app/ --from 10:42 --archive s3://backups/archive
+                """)
 public final class DiffCommand extends ClientCommand {
     @Mixin
     private SelectionOptions keys = new SelectionOptions();

@@ -18,28 +18,29 @@ final class KubernetesOptions {
     @Option(
             names = "--namespace",
             paramLabel = "NAME",
-            description = "Bring back a deleted Kubernetes namespace with its objects. POINT is by default the last"
+            description = "Restore a deleted Kubernetes namespace with its objects. POINT defaults to the last"
                     + " revision before the deletion began.")
     private @Nullable String namespace;
 
     @Option(
             names = "--crd",
             paramLabel = "PLURAL.GROUP",
-            description = "Bring back a deleted Kubernetes CRD with its resources, and the objects that they owned.")
+            description = "Restore a deleted Kubernetes CRD with its resources, and the objects that they owned.")
     private @Nullable String crd;
 
     @Option(
             names = "--etcd-prefix",
             paramLabel = "PREFIX",
-            description = "With --namespace or --crd: the API server's flag of this name (default: /registry).")
+            description =
+                    "With --namespace or --crd: the value of the API server's --etcd-prefix (default:" + " /registry).")
     private @Nullable String etcdPrefix;
 
     @Option(
             names = "--pause",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
-            description = "With --namespace or --crd: the time for controllers to see owners before their dependents"
-                    + " return (default: 2s).")
+            description = "With --namespace or --crd: how long to wait after restoring owners, so that controllers"
+                    + " see them before their dependents (default: 2s).")
     private @Nullable Duration pause;
 
     /** Returns null if the command reverts plain keys. */

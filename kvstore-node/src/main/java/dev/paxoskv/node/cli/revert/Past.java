@@ -34,7 +34,7 @@ final class Past {
             paramLabel = "LOCATION",
             converter = Locations.OfArchive.class,
             description = "Also look for POINT in this archive or snapshot: a directory, a file, or s3://BUCKET/NAME."
-                    + " With a snapshot, POINT is by default the snapshot's own.")
+                    + " For a snapshot, POINT defaults to the state that the snapshot saved.")
     private @Nullable ArchiveLocation location;
 
     @Mixin

@@ -34,21 +34,40 @@ import picocli.CommandLine.Option;
             "       paxoskv revert [OPTION...] (--namespace=NAME | --crd=PLURAL.GROUP)",
             "       paxoskv revert [OPTION...] --resume=FILE"
         },
-        description = "Put keys back as they were, or undo one revision. Shows the plan and asks first.",
-        footer = {
-            "",
-            "Keys that change after the plan are left alone; the exit code is 4 then.",
-            "",
-            "Examples:",
-            "  paxoskv revert --undo 42   # only this revision; keep later writes",
-            "  paxoskv revert app/mode --to 41",
-            "  paxoskv revert --prefix app/ --to 41 --only-deleted",
-            "  paxoskv revert --prefix app/ --to -2m --dry-run   # only show the plan",
-            "  paxoskv revert --prefix app/ --to 10:42 --archive s3://backups/archive",
-            "  paxoskv revert --prefix app/ --only-deleted --snapshot backup.snapshot",
-            "  paxoskv revert --namespace shop   # undo kubectl delete namespace",
-            "  paxoskv revert --resume /tmp/paxoskv-revert-1.plan"
-        })
+        description = "Restore keys to an earlier state, or undo one revision.",
+        footer = """
+                The command shows its plan and asks for confirmation. It exits with 1 if you do not confirm. It \
+                exits with 4 if it did not revert some keys, because they changed after the plan was made, or are \
+                too large for a conditional write. It lists those keys, and has reverted the others. Keys that the \
+                plan lists as 'keep' or 'skip' do not affect the exit code.
+
+                The plan of --undo names the author of the revision. --authors adds who changed each key last, which \
+                costs one request per key. By default, a terminal shows the known authors of the first 20 keys.
+
+                With -o json or -o yaml, the command prints its whole plan and its result as a sequence of \
+                documents. The field 'type' says what each one is:
+
+                - 'key' is a key of the plan. It has 'action', and 'key' or 'key_base64'. With --authors, it has the \
+                'author' if that is known.
+                - 'resource' is a Kubernetes resource. It has 'resource', and the numbers 'restore', 'keep', 'skip' \
+                and 'lost'.
+                - 'loss' and 'warning' have a 'message' about Kubernetes objects.
+                - 'plan' has the 'revision' to which the keys go back, and the number of keys for each action.
+                - 'left' is a key that was not reverted. It has 'key' or 'key_base64', and the 'reason', which is \
+                'changed' or 'too_large'.
+                - 'result' has the numbers 'reverted' and 'left'. It is missing in a dry run, and if there was \
+                nothing to write.
+
+                Examples:
+                  paxoskv revert --undo 42   # only this revision; keep later writes
+                  paxoskv revert app/mode --to 41
+                  paxoskv revert --prefix app/ --to 41 --only-deleted
+                  paxoskv revert --prefix app/ --to -2m --dry-run   # only show the plan
+                  paxoskv revert --prefix app/ --to 10:42 --archive s3://backups/archive
+                  paxoskv revert --prefix app/ --only-deleted --snapshot backup.snapshot
+                  paxoskv revert --namespace shop   # undo kubectl delete namespace
+                  paxoskv revert --resume /tmp/paxoskv-revert-1.plan
+                """)
 public final class RevertCommand extends ClientCommand {
     private static final int LONGEST_ANSWER = 100;
 
@@ -77,12 +96,13 @@ public final class RevertCommand extends ClientCommand {
     @Option(names = "--dry-run", description = "Show the whole plan, and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
     @Option(
             names = "--atomic",
-            description = "Revert all selected keys in one transaction, or change nothing and exit with 4.")
+            description = "Never revert only some of the selected keys: revert all in one transaction, or change"
+                    + " nothing and exit with 4.")
     private boolean atomic;
 
     @Option(

@@ -22,13 +22,15 @@ final class SelectionOptions {
 
     @Option(
             names = "--only-deleted",
-            description = "Select only keys that were deleted since and are still missing, with their last values.")
+            description = "Select only keys that were deleted after POINT and are still missing, with their last"
+                    + " values.")
     private boolean onlyDeleted;
 
     @Option(
             names = "--undo",
             paramLabel = "REVISION",
-            description = "Instead of a point: select only what this revision changed. Later writes are kept.")
+            description = "Select only the changes of this revision, instead of all changes after POINT. Later writes"
+                    + " are kept.")
     private @Nullable Long undo;
 
     /** Whether the arguments say which keys are meant. */

@@ -19,20 +19,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionStrategy;
 
 /** {@code paxoskv shell}: runs many commands in one process, which avoids the start of a JVM for each. */
-@Command(
-        name = "shell",
-        description = "Run commands from a prompt, or from standard input.",
-        footer = {
-            "",
-            "Write commands without 'paxoskv'. The options for the connection apply to all commands.",
-            "At the prompt, Tab completes commands, options and keys, and the arrow keys bring back earlier commands.",
-            "'exit' or Ctrl-D ends the shell.",
-            "From standard input, it stops at the first command that fails, and exits with its code.",
-            "",
-            "Examples:",
-            "  paxoskv shell --endpoints http://node-1:4000",
-            "  paxoskv shell < commands.txt"
-        })
+@Command(name = "shell", description = "Run commands from a prompt, or from standard input.", footer = """
+                The shell runs one command per line. All commands run in one process, which saves their startup \
+                time. Write them without 'paxoskv'. The connection options of the shell apply to every command that \
+                has no --context.
+
+                At the prompt, Tab completes commands, options and keys, and the arrow keys recall earlier commands. \
+                'exit' or Ctrl-D ends the shell.
+
+                From standard input, the shell skips lines that start with '#'. It stops at the first command that \
+                fails, and exits with the code of that command.
+
+                Examples:
+                  paxoskv shell --endpoints http://node-1:4000
+                  paxoskv shell <<'END'
+                  put greeting hello
+                  get greeting
+                  END
+                """)
 public final class ShellCommand extends ClientCommand {
     private static final Set<String> REJECTED = Set.of("shell", "node", "etcd", "local");
     private static final Set<String> EXIT = Set.of("exit", "quit");

@@ -37,18 +37,21 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "save",
         description = "Save a snapshot of the whole store to a file or an S3 bucket while the cluster is serving.",
-        footer = {
-            "",
-            "The command writes to FILE.part, and renames it when the snapshot is complete, verified and durable. The snapshot",
-            "contains every write that was acknowledged before the command started.",
-            "",
-            "For S3, set the variables of the AWS tools: AWS_REGION, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, and",
-            "AWS_ENDPOINT_URL_S3 for other services than Amazon's. Workload identities are supported.",
-            "",
-            "Examples:",
-            "  paxoskv snapshot save backup.snapshot --verify",
-            "  paxoskv snapshot save s3://backups/monday --verify"
-        })
+        footer = """
+                The snapshot contains every write that was acknowledged before the command started. The command \
+                writes to 'FILE.part', and renames that file when the snapshot is complete, verified and durable. \
+                Its output and JSON fields are those of 'paxoskv snapshot status'.
+
+                Here, --timeout is the longest time in which no data may arrive. The command exits with 5 if no \
+                endpoint provided a complete snapshot.
+
+                For S3, set the variables of the AWS tools: AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. \
+                For another service than Amazon's, also set AWS_ENDPOINT_URL_S3. Workload identities are supported.
+
+                Examples:
+                  paxoskv snapshot save backup.snapshot --verify
+                  paxoskv snapshot save s3://backups/monday --verify
+                """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class SnapshotSaveCommand extends ClientCommand {
     private static final int BUFFER_BYTES = 1 << 20;

@@ -16,13 +16,16 @@ import picocli.CommandLine.Mixin;
         name = "auth",
         description = "Enable or disable authentication, or show whether it is enabled.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Before you enable it, create the user root and grant it the role root:",
-            "  paxoskv user add root",
-            "  paxoskv user grant-role root root",
-            "  paxoskv auth enable"
-        })
+        footer = """
+                Before you enable authentication, create the user 'root' and grant it the role 'root'.
+
+                The JSON of a change has the fields 'enabled' and 'auth_revision'.
+
+                Examples:
+                  paxoskv user add root
+                  paxoskv user grant-role root root
+                  paxoskv auth enable
+                """)
 public final class AuthCommand {
     private final Console console;
     private final AdminCalls admin;

@@ -29,7 +29,13 @@ import picocli.CommandLine.Parameters;
         name = "class",
         description = "Give the requests of users, roles or prefixes a weight and rate limits.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Example:", "  paxoskv class set batch --prefix jobs/ --weight 1", "  paxoskv class list"})
+        footer = """
+                The JSON of a change has the fields 'class' and 'revision'.
+
+                Examples:
+                  paxoskv class set batch --prefix jobs/ --weight 1
+                  paxoskv class list
+                """)
 public final class ClassCommand {
 
     private final Console console;
@@ -59,17 +65,21 @@ public final class ClassCommand {
         @Option(
                 names = "--weight",
                 paramLabel = "N",
-                description = "The share under overload, from 1 to 1000 (default: 10, like a client without a class).")
+                description = "The class's share of an overloaded node, from 1 to 1000 (default: 10, like a client"
+                        + " without a class).")
         private @Nullable Integer weight;
 
-        @Option(names = "--max-requests-per-second", paramLabel = "N", description = "The limit on each node.")
+        @Option(
+                names = "--max-requests-per-second",
+                paramLabel = "N",
+                description = "The rate limit for requests, on each node.")
         private long maxRequests;
 
         @Option(
                 names = "--max-bytes-per-second",
                 paramLabel = "SIZE",
                 converter = Quantities.Bytes.class,
-                description = "The limit on each node, such as 10MB.")
+                description = "The rate limit for bytes, on each node, such as 10MB.")
         private long maxBytes;
 
         AdminWire.NewClass body() {
@@ -86,12 +96,15 @@ public final class ClassCommand {
     @Command(
             name = "set",
             description = "Create a class, or replace all settings of the class with this name.",
-            footer = {"", "Example:", "  paxoskv class set batch --for-role jobs --weight 1 --max-bytes-per-second 10MB"
-            })
+            footer = """
+                    Examples:
+                      paxoskv class set batch --for-role jobs --weight 1 --max-bytes-per-second 10MB
+                      paxoskv class set reports --for-user alice --max-requests-per-second 100
+                    """)
     int set(
             @Mixin EndpointOptions endpoints,
             @Mixin Output output,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the class.") String name,
             @Mixin Rule rule) {
         return admin.change(
                 endpoints,
@@ -139,7 +152,10 @@ public final class ClassCommand {
             name = "remove",
             description = "Remove a class.",
             footer = {"", "Example:", "  paxoskv class remove batch"})
-    int remove(@Mixin EndpointOptions endpoints, @Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
+    int remove(
+            @Mixin EndpointOptions endpoints,
+            @Mixin Output output,
+            @Parameters(paramLabel = "NAME", description = "The name of the class.") String name) {
         return admin.change(
                 endpoints,
                 output,

@@ -15,10 +15,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv login}: prints a token. */
-@Command(
-        name = "login",
-        description = "Log in and print a token, which is valid for 5 minutes.",
-        footer = {"", "Example:", "  paxoskv login --user alice"})
+@Command(name = "login", description = "Log in and print a token, which is valid for 5 minutes.", footer = """
+                Examples:
+                  paxoskv login --user alice
+                  export PAXOSKV_TOKEN=$(paxoskv login --user root)   # for all later commands
+                """)
 public final class LoginCommand extends ClientCommand {
     @Mixin
     private Output output = new Output();

@@ -26,7 +26,13 @@ import picocli.CommandLine.Parameters;
         name = "quota",
         description = "Limit the number and the size of the keys with a prefix.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Example:", "  paxoskv quota set app/ --max-keys 100000", "  paxoskv quota list"})
+        footer = """
+                The JSON of a change has the fields 'prefix' and 'revision'.
+
+                Examples:
+                  paxoskv quota set app/ --max-keys 100000
+                  paxoskv quota list
+                """)
 public final class QuotaCommand {
 
     private final Console console;
@@ -45,7 +51,7 @@ public final class QuotaCommand {
     int set(
             @Mixin EndpointOptions endpoints,
             @Mixin Output output,
-            @Parameters(paramLabel = "PREFIX", description = "'' for all keys.") String prefix,
+            @Parameters(paramLabel = "PREFIX", description = "The key prefix; '' for all keys.") String prefix,
             @Option(names = "--max-keys", paramLabel = "N", description = "The maximum number of keys.") @Nullable Long maxKeys,
             @Option(
                             names = "--max-bytes",
@@ -62,7 +68,9 @@ public final class QuotaCommand {
             description = "Remove the quota of a prefix.",
             footer = {"", "Example:", "  paxoskv quota remove app/"})
     int remove(
-            @Mixin EndpointOptions endpoints, @Mixin Output output, @Parameters(paramLabel = "PREFIX") String prefix) {
+            @Mixin EndpointOptions endpoints,
+            @Mixin Output output,
+            @Parameters(paramLabel = "PREFIX", description = "The key prefix; '' for all keys.") String prefix) {
         return admin.change(
                 endpoints,
                 output,

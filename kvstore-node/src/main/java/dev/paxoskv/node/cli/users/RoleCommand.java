@@ -28,13 +28,14 @@ import picocli.CommandLine.Parameters;
         name = "role",
         description = "Manage roles and their permissions.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Example:",
-            "  paxoskv role add app",
-            "  paxoskv role grant-permission app readwrite --prefix app/",
-            "  paxoskv user grant-role alice app"
-        })
+        footer = """
+                The JSON of a change has the fields 'role' and 'auth_revision'.
+
+                Examples:
+                  paxoskv role add app
+                  paxoskv role grant-permission app readwrite --prefix app/
+                  paxoskv user grant-role alice app
+                """)
 public final class RoleCommand {
     private final Console console;
     private final AdminCalls admin;
@@ -79,7 +80,10 @@ public final class RoleCommand {
             name = "add",
             description = "Create a role without permissions.",
             footer = {"", "Example:", "  paxoskv role add app"})
-    int add(@Mixin EndpointOptions endpoints, @Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
+    int add(
+            @Mixin EndpointOptions endpoints,
+            @Mixin Output output,
+            @Parameters(paramLabel = "NAME", description = "The name of the role.") String name) {
         return admin.change(endpoints, output, AuthCalls.addRole(name), "created role " + name, subject("role", name));
     }
 
@@ -87,7 +91,10 @@ public final class RoleCommand {
             name = "delete",
             description = "Delete a role, and revoke it from all users.",
             footer = {"", "Example:", "  paxoskv role delete app"})
-    int delete(@Mixin EndpointOptions endpoints, @Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
+    int delete(
+            @Mixin EndpointOptions endpoints,
+            @Mixin Output output,
+            @Parameters(paramLabel = "NAME", description = "The name of the role.") String name) {
         return admin.change(
                 endpoints, output, AuthCalls.deleteRole(checked(name)), "deleted role " + name, subject("role", name));
     }
@@ -103,7 +110,7 @@ public final class RoleCommand {
     int grantPermission(
             @Mixin EndpointOptions endpoints,
             @Mixin Output output,
-            @Parameters(index = "0", paramLabel = "NAME") String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The name of the role.") String name,
             @Parameters(index = "1", paramLabel = "ACCESS", description = "read, write or readwrite.") Access access,
             @Parameters(index = "2", arity = "0..1", paramLabel = "KEY", description = "One key.") @Nullable String key,
             @Mixin Keys keys) {
@@ -122,7 +129,7 @@ public final class RoleCommand {
     int revokePermission(
             @Mixin EndpointOptions endpoints,
             @Mixin Output output,
-            @Parameters(index = "0", paramLabel = "NAME") String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "The name of the role.") String name,
             @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "One key.") @Nullable String key,
             @Mixin Keys keys) {
         Call call = AuthCalls.revokePermission(checked(name));
@@ -137,11 +144,24 @@ public final class RoleCommand {
         return admin.list(endpoints, output, client -> client.auth().roles());
     }
 
-    @Command(
-            name = "get",
-            description = "Print the permissions of a role.",
-            footer = {"", "Example:", "  paxoskv role get app"})
-    int get(@Mixin EndpointOptions endpoints, @Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
+    @Command(name = "get", description = "Print the permissions of a role.", footer = """
+                    Each line says whether the permission is for one key, a prefix, a range or all keys:
+
+                      readwrite prefix 'app/'
+                      read key 'config'
+                      read keys from 'log/a' to before 'log/m'
+
+                    In JSON, a permission for a prefix has the field 'prefix' in addition to 'start' and 'end'. With \
+                    -o raw, each line has the access, one of the words 'key', 'prefix', 'range' and 'all', the first \
+                    key, and the end of a range.
+
+                    Examples:
+                      paxoskv role get app
+                    """)
+    int get(
+            @Mixin EndpointOptions endpoints,
+            @Mixin Output output,
+            @Parameters(paramLabel = "NAME", description = "The name of the role.") String name) {
         Received<RoleInfo> role = AdminCalls.read(endpoints, AuthCalls.role(name), RoleInfo.class);
         List<RoleInfo.Permission> permissions = role.value().permissions();
         if (output.isRaw()) {

@@ -22,11 +22,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv user}: the commands for users. */
-@Command(
-        name = "user",
-        description = "Manage users.",
-        synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Examples:", "  paxoskv user add alice", "  paxoskv user list"})
+@Command(name = "user", description = "Manage users.", synopsisSubcommandLabel = "COMMAND", footer = """
+                The JSON of a change has the fields 'user' and 'auth_revision'.
+
+                Examples:
+                  paxoskv user add alice
+                  paxoskv user list
+                """)
 public final class UserCommand {
     private final Console console;
     private final AdminCalls admin;
@@ -39,20 +41,27 @@ public final class UserCommand {
     @Command(
             name = "add",
             description = "Create a user. Without a password, the terminal asks for it twice.",
-            footer = {
-                "",
-                "A colon belongs to the name with --new-password-file, --new-user-password or --no-password.",
-                "",
-                "Examples:",
-                "  paxoskv user add alice",
-                "  paxoskv user add team:ann --new-password-file password.txt"
-            })
+            footer = """
+                    In a script, give the password as NAME:PASSWORD, with --new-password-file or \
+                    --new-user-password, or on standard input with --interactive=false. With --new-password-file, \
+                    --new-user-password or --no-password, a colon is a part of the name.
+
+                    Examples:
+                      paxoskv user add alice
+                      paxoskv user add team:ann --new-password-file password.txt
+                    """)
     int add(
             @Mixin EndpointOptions endpoints,
             @Mixin Output output,
             @Mixin NewPasswordOptions source,
-            @Parameters(paramLabel = "NAME[:PASSWORD]") String user,
-            @Option(names = "--no-password", description = "The user logs in with a client certificate only.")
+            @Parameters(
+                            paramLabel = "NAME[:PASSWORD]",
+                            description = "The name of the user, and optionally the new password.")
+                    String user,
+            @Option(
+                            names = "--no-password",
+                            description =
+                                    "Create a user without a password, who logs in with a client certificate or a token.")
                     boolean withoutPassword) {
         if (withoutPassword && source.hasPassword()) {
             throw new CommandFailure(ExitCode.USAGE, "--no-password cannot be combined with a new password");
@@ -76,7 +85,10 @@ public final class UserCommand {
             name = "delete",
             description = "Delete a user.",
             footer = {"", "Example:", "  paxoskv user delete alice"})
-    int delete(@Mixin EndpointOptions endpoints, @Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
+    int delete(
+            @Mixin EndpointOptions endpoints,
+            @Mixin Output output,
+            @Parameters(paramLabel = "NAME", description = "The name of the user.") String name) {
         return admin.change(
                 endpoints, output, AuthCalls.deleteUser(checked(name)), "deleted user " + name, subject("user", name));
     }
@@ -84,17 +96,23 @@ public final class UserCommand {
     @Command(
             name = "passwd",
             description = "Change the password of a user. This ends the logins of the user.",
-            footer = {
-                "",
-                "Examples:",
-                "  paxoskv user passwd alice",
-                "  paxoskv user passwd alice --new-password-file password.txt"
-            })
+            footer = """
+                    In a script, give the password as NAME:PASSWORD, with --new-password-file or \
+                    --new-user-password, or on standard input with --interactive=false. With --new-password-file or \
+                    --new-user-password, a colon is a part of the name.
+
+                    Examples:
+                      paxoskv user passwd alice
+                      paxoskv user passwd alice --new-password-file password.txt
+                    """)
     int passwd(
             @Mixin EndpointOptions endpoints,
             @Mixin Output output,
             @Mixin NewPasswordOptions source,
-            @Parameters(paramLabel = "NAME[:PASSWORD]") String user) {
+            @Parameters(
+                            paramLabel = "NAME[:PASSWORD]",
+                            description = "The name of the user, and optionally the new password.")
+                    String user) {
         boolean isName =
                 source.hasPassword() || source.readsStandardInput() || !user.contains(":") || isName(endpoints, user);
         UserPassword changed = isName ? new UserPassword(user, source.read(console, user)) : UserPassword.split(user);
@@ -134,8 +152,8 @@ public final class UserCommand {
     int grantRole(
             @Mixin EndpointOptions endpoints,
             @Mixin Output output,
-            @Parameters(index = "0", paramLabel = "NAME") String name,
-            @Parameters(index = "1", paramLabel = "ROLE") String role) {
+            @Parameters(index = "0", paramLabel = "NAME", description = "The name of the user.") String name,
+            @Parameters(index = "1", paramLabel = "ROLE", description = "The name of the role.") String role) {
         return admin.change(
                 endpoints,
                 output,
@@ -151,8 +169,8 @@ public final class UserCommand {
     int revokeRole(
             @Mixin EndpointOptions endpoints,
             @Mixin Output output,
-            @Parameters(index = "0", paramLabel = "NAME") String name,
-            @Parameters(index = "1", paramLabel = "ROLE") String role) {
+            @Parameters(index = "0", paramLabel = "NAME", description = "The name of the user.") String name,
+            @Parameters(index = "1", paramLabel = "ROLE", description = "The name of the role.") String role) {
         return admin.change(
                 endpoints,
                 output,
@@ -179,7 +197,10 @@ public final class UserCommand {
             name = "get",
             description = "Print the roles of a user.",
             footer = {"", "Example:", "  paxoskv user get alice"})
-    int get(@Mixin EndpointOptions endpoints, @Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
+    int get(
+            @Mixin EndpointOptions endpoints,
+            @Mixin Output output,
+            @Parameters(paramLabel = "NAME", description = "The name of the user.") String name) {
         Received<UserInfo> user = AdminCalls.read(endpoints, AuthCalls.user(name), UserInfo.class);
         output.printStored(console, user.value().roles(), user::json);
         return ExitCode.OK;
