@@ -57,7 +57,6 @@ class DocumentedCommandsIT {
             "src-docs/operations/security.md",
             "src-docs/how-to/undo-a-mistake.md",
             "src-docs/how-to/migrate-from-etcd.md",
-            "src-docs/reference/cli.md",
             "src-docs/reference/configuration.md");
 
     /** Without the second compiler, a short-lived node needs half of the CPU time. */

@@ -2,14 +2,12 @@ package dev.paxoskv.node.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -19,12 +17,6 @@ import picocli.CommandLine.ParameterException;
 /** Checks the shell blocks of the documentation without running them. */
 @Tag("ci")
 class DocumentedCommandsTest {
-
-    /** A call of {@code paxoskv} at the start of a line or after an operator of the shell, up to the end of the command. */
-    private static final Pattern CALL =
-            Pattern.compile("(?m)(?:^ *|[|;&(] *)(?:deploy/local/)?paxoskv ((?:'[^']*'|\"[^\"]*\"|[^#|;&<>)'\"\n])*)");
-
-    private static final Pattern ARGUMENT = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\S)+");
 
     /** A call of a script of the repository, and its arguments. */
     private static final Pattern SCRIPT =
@@ -53,13 +45,12 @@ class DocumentedCommandsTest {
         List<String> invalid = new ArrayList<>();
         int calls = 0;
         for (ShellBlock block : ShellBlock.all()) {
-            Matcher call = CALL.matcher(block.text().replace("\\\n", " "));
-            while (call.find()) {
+            for (Call call : Call.allIn(block.text())) {
                 calls++;
                 try {
-                    CommandLines.parse(arguments(call.group(1)));
+                    call.parse();
                 } catch (ParameterException e) {
-                    invalid.add(block + ": " + call.group().strip() + ": " + e.getMessage());
+                    invalid.add(block + ": paxoskv " + call.arguments() + ": " + e.getMessage());
                 }
             }
         }
@@ -108,12 +99,5 @@ class DocumentedCommandsTest {
             }
         }
         return sources.toString();
-    }
-
-    private static String[] arguments(String text) {
-        return ARGUMENT.matcher(text)
-                .results()
-                .map(argument -> argument.group().replaceAll("['\"]", "").replaceAll("^\\$\\w+$", "1"))
-                .toArray(String[]::new);
     }
 }
