@@ -220,7 +220,7 @@ class DocumentedCommandsIT {
                 .redirectErrorStream(true)
                 .redirectOutput(workspace.resolve("all.log").toFile());
         Map<String, String> environment = builder.environment();
-        environment.remove("XDG_CONFIG_HOME");
+        environment.put("XDG_CONFIG_HOME", workspace.resolve(".config").toString());
         environment.put("HOME", workspace.toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("PATH", workspace.resolve("bin") + ":" + environment.get("PATH"));
