@@ -36,7 +36,7 @@ final class DescriptorLimit {
         if (OF_NODE < USUAL_CONNECTIONS) {
             Logger.getLogger(DescriptorLimit.class)
                     .infof(
-                            "the limit for open files leaves room for %d client connections; for more, raise LimitNOFILE or ulimit -n",
+                            "the limit for open files allows only %d client connections; for more, raise LimitNOFILE or ulimit -n",
                             OF_NODE);
         }
     }

@@ -65,7 +65,8 @@ public final class GrpcDoor {
             String first = in.toString(start, length, StandardCharsets.ISO_8859_1);
             if (isTls ? first.contains("\2h2") && !first.contains("\10http/1.1") : first.startsWith("PRI ")) {
                 in.skipBytes(in.readableBytes());
-                Refusals.log(context.channel(), "this node has not joined its cluster or is out, and serves no gRPC");
+                Refusals.log(
+                        context.channel(), "this node has not joined its cluster or is excluded, and serves no gRPC");
                 var _ = context.close();
             } else {
                 context.pipeline().remove(this);

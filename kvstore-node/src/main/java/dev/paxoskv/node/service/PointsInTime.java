@@ -99,7 +99,7 @@ public final class PointsInTime {
                         Kind.UNKNOWN,
                         "the state at " + time + " is unknown, because a clock of the cluster was wrong between "
                                 + Instant.ofEpochMilli(from) + " and " + Instant.ofEpochMilli(to)
-                                + " or later; give a revision. The last one before the doubt is " + revision);
+                                + " or later; give a revision. The last revision before that period is " + revision);
         };
     }
 

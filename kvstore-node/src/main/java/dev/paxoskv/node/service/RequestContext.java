@@ -149,7 +149,8 @@ public final class RequestContext {
         attempt = write;
     }
 
-    @Nullable SessionAttempt attempt() {
+    @Nullable
+    SessionAttempt attempt() {
         return attempt;
     }
 
@@ -271,7 +272,7 @@ public final class RequestContext {
     String stages() {
         String stages = ReplicatedStore.stages(awaited);
         long millis = waitedNanos / 1_000_000;
-        return millis == 0 ? stages : "waited for its turn " + millis + " ms" + (stages.isEmpty() ? "" : ", " + stages);
+        return millis == 0 ? stages : "queued for " + millis + " ms" + (stages.isEmpty() ? "" : ", " + stages);
     }
 
     /** The approximate size of the answer so far. */
@@ -332,7 +333,8 @@ public final class RequestContext {
         waitedNanos += nanos;
     }
 
-    @Nullable Operation operation() {
+    @Nullable
+    Operation operation() {
         return operation;
     }
 
