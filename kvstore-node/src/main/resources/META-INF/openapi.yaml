@@ -5,41 +5,81 @@ info:
   license:
     name: MIT
     identifier: MIT
-  description: |
-    A replicated, linearizable key-value store. Every node answers every request, whether it is the leader or not.
+  description: |-
+    PaxosKV is a replicated, linearizable key-value store. Every node accepts every request, whether it is the leader or
+    not.
 
-    Keys are bytes. In a path, the key is the rest of the path, including slashes. Percent-escapes are decoded once, `+`
-    is a plus sign, and paths are not normalized: `//` and `..` are part of the key. In JSON, `key` and `value` are
-    strings if the bytes are UTF-8; otherwise `key_base64` and `value_base64` replace them. Revisions, log indexes and ids
-    are strings, because JSON numbers cannot represent all of them.
+    Keys and values are bytes. In a path, the key is the rest of the path, including slashes. The node decodes
+    percent-escapes once, reads `+` as a plus sign, and does not normalize the path, so `//` and `..` are part of the key.
 
-    A request below `/api/v1` may have the header `X-KV-Cluster-Id`, with `*` or the id of a cluster. Its response then has
-    the id in the same header. A node of another cluster answers with 503 `wrong_cluster`.
+    In JSON, `key` and `value` are strings if the bytes are UTF-8. Otherwise `key_base64` and `value_base64` replace them,
+    and the same holds for every other field with a `_base64` variant. Revisions, log indexes and ids are strings, because
+    many JSON parsers cannot represent 64-bit numbers. An id has 16 hexadecimal digits.
 
-    Limits: 64 KiB for a key (4 KiB in a URI), 1.5 MiB for a value by default.
+    A request below `/api/v1` can have the header `X-KV-Cluster-Id`, with `*` or the id of a cluster. The response then
+    has the cluster's id in the same header. A node of another cluster answers with 503 `wrong_cluster`.
+
+    A key has at most 64 KiB, or 4 KiB in a URI. By default, a value has at most 1.5 MiB.
 servers:
   - url: /
 tags:
   - name: Keys
-    description: v1, one key at a time
+    description: >-
+      Read, write and delete one key, and list its versions. For a guide, see src-docs/how-to/read-and-write.md.
   - name: Ranges
-    description: v1, many keys
+    description: List, search, watch and delete many keys, run transactions, and undo changes.
   - name: Leases
-    description: v1, leases and locks
+    description: >-
+      Manage leases, locks and client sessions. A lease has a time to live (TTL). When it expires, the cluster deletes the
+      keys that are attached to it, and releases its locks. See src-docs/concepts/leases.md.
   - name: Users
-    description: v1, users, roles and logins
+    description: >-
+      Log in, and manage users, roles and permissions. For the permission that each request needs, see
+      src-docs/operations/users-and-roles.md.
   - name: Cluster
-    description: v1, the state of a node and its cluster, and changes of the members
+    description: |-
+      Show the state of the cluster, and change its members. Every node accepts these changes. For a guide, see
+      src-docs/operations/membership.md.
+
+      Each change of the members needs the parameter `expected_epoch`. Get its value from `config_epoch` in the response
+      of `GET /api/v1/cluster?confirmed=true`. The cluster makes a change at most once for an epoch, so you can send the
+      same request again after a 504. The same `GET` shows whether the change was made.
+
+      The response to a change waits up to 2 seconds for the change to complete, which `config_committed` shows. Until the
+      change is complete, the cluster rejects the next one, and a removed node must keep running.
   - name: Usage
-    description: v1, what fills the store and who loads it
+    description: |-
+      Find out which keys fill the store, and which clients cause the load. These routes omit the keys that the user may
+      not read.
+
+      Two routes divide the keys into groups. A group is a folder (with the field `prefix`) or a single key (with the
+      field `key`) directly below the parameter `prefix`. Keys below `/registry/` are grouped by Kubernetes resource.
   - name: Admin
-    description: v1, administration of a single node
+    description: 'Administer one node, or the whole store: snapshots, compaction, quotas and classes of requests.'
   - name: Token writes
-    description: |
-      Optimistic concurrency over the whole store: of all writes with the same token, exactly one succeeds. All responses
-      are plain text, even errors. An empty value deletes the key.
+    description: |-
+      The token routes are a minimal HTTP API for the same store as `/api/v1`. Each write needs a write token, which is
+      the next revision of the store. Get it with `GET /kvstore_next`.
+
+      A token works only once, on any node, so a retry is safe. If several clients write with the same token, exactly one
+      succeeds. The others get 409, have changed nothing, and need a new token. Every write to any key, over any API, uses
+      up the current token. Most programs should therefore use `/api/v1`, whose conditions apply to single keys.
+
+      Reads are linearizable, and writes wait during a leader change. Every response except the list of keys has the type
+      `text/plain; charset=utf-8`, and so do errors. Only a client without a valid login gets JSON, with the same 401 as
+      from `/api/v1`.
+
+      These errors can occur in addition to those of each route:
+
+      - 400 `method must be GET POST PUT`: the request for a key has another method, such as HEAD or OPTIONS. Nothing was
+        done.
+      - 403: the user lacks the permission. Nothing was done.
+      - 500: the request met a bug. The outcome of a write is unknown.
+
+      The node never reports an unknown outcome as 409, because clients retry after a 409.
   - name: Probes
-    description: The same as those of etcd
+    description: >-
+      Health checks and the version, in the format of etcd. They need no login, and the client gRPC port serves them too.
 security:
   - {}
   - password: []
@@ -51,13 +91,20 @@ paths:
         - Token writes
       operationId: tokenKeys
       summary: List all keys
-      description: |
-        In byte order. Keys that are not UTF-8 are omitted. Accepts any method, and any path that starts with this one.
+      description: |-
+        Returns the keys in ascending order of their bytes. It omits keys that are not UTF-8, and includes keys with an
+        empty value. The route accepts any method, and any path that starts with this one.
+
+        The node disconnects a client that does not read the list within five minutes, because compaction waits for the
+        list.
       responses:
         '200':
-          description: An array of all keys, empty for an empty store
+          description: An array of all keys, which is empty for an empty store
           content:
             application/json:
+              example:
+                - app/color
+                - app/users/alice
               schema:
                 type: array
                 items:
@@ -72,10 +119,10 @@ paths:
         - Token writes
       operationId: nextToken
       summary: Get the token for the next write
-      description: Accepts any method, and any path that starts with this one.
+      description: The route accepts any method, and any path that starts with this one.
       responses:
         '200':
-          description: The token, a decimal number
+          description: The token, in decimal digits
           content:
             text/plain:
               schema:
@@ -96,7 +143,7 @@ paths:
       summary: Get a value
       responses:
         '200':
-          description: The value
+          description: The value. The body is empty if another API has stored an empty value.
           content:
             text/plain:
               schema:
@@ -115,16 +162,20 @@ paths:
         - Token writes
       operationId: tokenPut
       summary: Write or delete a value
-      description: |
-        The body is the value, with any Content-Type. An empty body deletes the key. Every write uses up its token, even
-        the deletion of a key that does not exist.
-        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      description: |-
+        The node stores the body unchanged as the value, whatever its `Content-Type` and `Content-Encoding` are.
+
+        **An empty body deletes the key**, whereas `/api/v1` and gRPC store an empty value. A deletion uses up its token
+        even if the key does not exist. An incomplete body is an error, and never deletes a key.
+
+        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
+        `POST /api/v1/sessions`.
       x-described-parameters: [once]
       parameters:
         - name: token
           in: query
           required: true
-          description: The response of `/kvstore_next`
+          description: The write token from `GET /kvstore_next`
           schema:
             type: integer
             format: int64
@@ -136,12 +187,11 @@ paths:
               format: binary
       responses:
         '200':
-          description: Success
+          description: The key was written or deleted. The body is empty.
         '400':
           $ref: '#/components/responses/TextBadRequest'
         '409':
-          description: |
-            `token conflict`: another write used the token; nothing was changed. Get the next token and retry.
+          description: '`token conflict`: the token is not the next one, so nothing was done. Get a new token, and retry.'
           content:
             text/plain:
               schema:
@@ -159,16 +209,13 @@ paths:
         - Token writes
       operationId: tokenPost
       summary: Write or delete a value
-      description: |
-        The body is the value, with any Content-Type. An empty body deletes the key. Every write uses up its token, even
-        the deletion of a key that does not exist.
-        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      description: Does the same as `PUT /kvstore/{key}`, also with `once=true`.
       x-described-parameters: [once]
       parameters:
         - name: token
           in: query
           required: true
-          description: The response of `/kvstore_next`
+          description: The write token from `GET /kvstore_next`
           schema:
             type: integer
             format: int64
@@ -180,12 +227,11 @@ paths:
               format: binary
       responses:
         '200':
-          description: Success
+          description: The key was written or deleted. The body is empty.
         '400':
           $ref: '#/components/responses/TextBadRequest'
         '409':
-          description: |
-            `token conflict`: another write used the token; nothing was changed. Get the next token and retry.
+          description: '`token conflict`: the token is not the next one, so nothing was done. Get a new token, and retry.'
           content:
             text/plain:
               schema:
@@ -207,21 +253,25 @@ paths:
         - Keys
       operationId: getKey
       summary: Get a value
-      description: |
-        With `Accept: application/json`, the response is a JSON object with value and revisions. HEAD returns only the
-        headers. In place of `revision`, the query may have `at`: a time in RFC 3339, or a distance such as `-5m`.
+      description: |-
+        Returns the raw value with the type `application/octet-stream`, or `text/plain` if the header `Accept` requests
+        it. With `Accept: application/json`, the response is a JSON object with the value and its revisions. `HEAD`
+        returns only the headers.
+
+        To read the past, give either `revision` or the query parameter `at`. `at` takes a point in time such as `-5m`, as
+        in `GET /api/v1/revision`.
       x-described-parameters: [at]
       parameters:
         - $ref: '#/components/parameters/Revision'
         - $ref: '#/components/parameters/Consistency'
         - name: If-None-Match
           in: header
-          description: Entity tags of the versions that the client has, or `*`
+          description: The entity tags (ETags) of the versions that the client already has, or `*`
           schema:
             type: string
       responses:
         '200':
-          description: The value
+          description: The key exists.
           headers:
             ETag:
               description: The revision of the key's last write, in quotes
@@ -236,7 +286,7 @@ paths:
               schema:
                 type: string
             X-KV-Version:
-              description: Number of writes since the key was created
+              description: The number of writes since the key was created
               schema:
                 type: string
             X-KV-Lease:
@@ -245,6 +295,12 @@ paths:
                 type: string
           content:
             application/json:
+              example:
+                key: color
+                value: blue
+                create_revision: '6'
+                mod_revision: '6'
+                version: '1'
               schema:
                 $ref: '#/components/schemas/Entry'
             application/octet-stream:
@@ -255,7 +311,7 @@ paths:
               schema:
                 type: string
         '304':
-          description: The client has this version
+          description: '`If-None-Match` names the current version.'
         '400':
           $ref: '#/components/responses/BadRequest'
         '404':
@@ -275,31 +331,46 @@ paths:
         - Keys
       operationId: putKey
       summary: Write a value
-      description: |
-        The body is the value, with any Content-Type. An empty body writes an empty value.
-        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      description: |-
+        The body is the value, and can have any `Content-Type`. **An empty body stores an empty value.**
+
+        The headers `If-Match` and `If-None-Match` make the write conditional. Each can list several entity tags, and weak
+        tags match too. If a condition does not hold, nothing is done, and the response is 412 with the current `ETag`.
+
+        Outside a client session, only a write with `If-Match: "N"` is always safe to retry. The node rejects the header
+        `Idempotency-Key`, because a client that relied on it could write twice.
+
+        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
+        `POST /api/v1/sessions`.
       x-described-parameters: [once]
       parameters:
         - name: ttl
           in: query
-          description: Delete the key after this number of seconds
+          description: >-
+            Delete the key after this time, unless it is written again or its lease is renewed. Give seconds, or a
+            duration such as `5m`. The node creates a lease for the key. If the write is rejected, that lease remains
+            until it expires. Do not combine `ttl` with `lease`.
           schema:
             type: integer
         - name: lease
           in: query
-          description: Delete the key when this lease ends
+          description: Attach the key to the lease with this id, so that the key is deleted when the lease ends.
           schema:
             type: string
         - name: If-Match
           in: header
-          description: The entity tag that the key must have, a revision in quotes; `*` if the key must only exist
+          description: >-
+            With `"N"`, the request runs only if the key was last written in revision N. With `*`, it runs only if the key
+            exists.
           schema:
             type: string
             examples:
               - '"42"'
         - name: If-None-Match
           in: header
-          description: '`*`: only if the key does not exist'
+          description: >-
+            With `*`, the request runs only if the key does not exist. With `"N"`, it runs only if the key was not last
+            written in revision N.
           schema:
             type: string
       requestBody:
@@ -311,8 +382,8 @@ paths:
       responses:
         '200':
           description: >-
-            Replaced an existing value. Users without read permission always get this status, and neither
-            `X-KV-Create-Revision` nor `X-KV-Version`
+            The value was replaced. A user who may write the key but not read it gets 200 for a new key too, and gets
+            neither `X-KV-Create-Revision` nor `X-KV-Version`.
           headers:
             ETag:
               description: The revision of the key's last write, in quotes
@@ -327,7 +398,7 @@ paths:
               schema:
                 type: string
             X-KV-Version:
-              description: Number of writes since the key was created
+              description: The number of writes since the key was created
               schema:
                 type: string
             X-KV-Lease:
@@ -335,7 +406,7 @@ paths:
               schema:
                 type: string
         '201':
-          description: Created the key
+          description: The key was created.
           headers:
             ETag:
               description: The revision of the key's last write, in quotes
@@ -350,7 +421,7 @@ paths:
               schema:
                 type: string
             X-KV-Version:
-              description: Number of writes since the key was created
+              description: The number of writes since the key was created
               schema:
                 type: string
             X-KV-Lease:
@@ -378,25 +449,32 @@ paths:
         - Keys
       operationId: deleteKey
       summary: Delete a key
-      description: |
-        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      description: |-
+        Conditions work as for `PUT /api/v1/kv/{key}`. If the key does not exist, the response is 404.
+
+        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
+        `POST /api/v1/sessions`.
       x-described-parameters: [once]
       parameters:
         - name: If-Match
           in: header
-          description: The entity tag that the key must have, a revision in quotes; `*` if the key must only exist
+          description: >-
+            With `"N"`, the request runs only if the key was last written in revision N. With `*`, it runs only if the key
+            exists.
           schema:
             type: string
             examples:
               - '"42"'
         - name: If-None-Match
           in: header
-          description: '`*`: only if the key does not exist'
+          description: >-
+            With `*`, the request runs only if the key does not exist. With `"N"`, it runs only if the key was not last
+            written in revision N.
           schema:
             type: string
       responses:
         '204':
-          description: Deleted
+          description: The key was deleted.
           headers:
             X-KV-Revision:
               description: The store's revision
@@ -421,16 +499,26 @@ paths:
       tags:
         - Ranges
       operationId: listKeys
-      summary: List keys in pages
-      description: |
-        In byte order. Use the cursor of a response to get the next page. All pages show the same revision. Large pages
-        end early, so a page may have fewer keys than its limit.
+      summary: List keys or folders
+      description: |-
+        Returns the keys in ascending order of their bytes, for example for `GET /api/v1/kv?prefix=app/`. If you combine
+        `prefix`, `start` and `end`, a key must match all of them.
 
-        In place of `revision`, the query may have `at`: a time in RFC 3339, or a distance such as `-5m`.
+        **Pagination.** If there are more keys, the response has a `cursor`. Send it to get the next page. A page also
+        ends after some MiB, so it can have fewer keys than its `limit`. All pages show the same revision. Once that
+        revision is compacted, the next page fails with 410.
 
-        With `delimiter`, the list has only the keys and folders directly below the prefix, without values, at the newest
-        revision. It leaves out what the user may not read, and allows only `prefix`, `start`, `limit`, `cursor` and
-        `consistency`.
+        To read the past, give either `revision` or the query parameter `at`. `at` takes a point in time such as `-5m`, as
+        in `GET /api/v1/revision`.
+
+        **Folders.** With the query parameter `delimiter`, as in `GET /api/v1/kv?prefix=app/&delimiter=/`, the response
+        has only the keys and `folders` directly below the prefix, without values. Listing a folder costs as much as
+        listing one key, however large the folder is. Such a list differs in three more ways:
+
+        - The only other parameters are `prefix`, `start`, `limit`, `cursor` and `consistency`. The `limit` counts folders
+          and keys together. Repeat `prefix` and `delimiter` when you send a cursor.
+        - Each page shows the newest revision.
+        - The node omits the keys that the user may not read, also from the counts.
       x-described-parameters: [at, delimiter]
       parameters:
         - $ref: '#/components/parameters/Prefix'
@@ -438,7 +526,7 @@ paths:
         - $ref: '#/components/parameters/End'
         - name: limit
           in: query
-          description: Maximum number of keys
+          description: The maximum number of keys in a page
           schema:
             type: integer
             minimum: 1
@@ -446,19 +534,19 @@ paths:
             default: 1000
         - name: cursor
           in: query
-          description: The cursor of the previous page; it overrides the range and the revision
+          description: The `cursor` of the previous page. It overrides the range and the revision.
           schema:
             type: string
         - $ref: '#/components/parameters/Revision'
         - name: keys_only
           in: query
-          description: Omit the values
+          description: Omit the values.
           schema:
             type: boolean
             default: false
         - name: count_only
           in: query
-          description: Return only the number of keys
+          description: Return only `revision` and `count`, the number of keys.
           schema:
             type: boolean
             default: false
@@ -468,6 +556,32 @@ paths:
           description: A page of keys
           content:
             application/json:
+              examples:
+                keys:
+                  summary: with `prefix=app/&limit=1`
+                  value:
+                    revision: '12'
+                    items:
+                      - key: app/color
+                        value: blue
+                        create_revision: '11'
+                        mod_revision: '11'
+                        version: '1'
+                    cursor: AQAAAAAAAAAMAAAACmFwcC9jb2xvcgBhcHAw
+                folders:
+                  summary: with `prefix=app/&delimiter=/`
+                  value:
+                    revision: '12'
+                    count: 2
+                    folders:
+                      - prefix: app/users/
+                        count: 1
+                    items:
+                      - key: app/color
+                        size: 4
+                        create_revision: '11'
+                        mod_revision: '11'
+                        version: '1'
               schema:
                 $ref: '#/components/schemas/Page'
         '400':
@@ -487,9 +601,11 @@ paths:
         - Ranges
       operationId: deleteRange
       summary: Delete a range of keys in one revision
-      description: |
-        Requires a prefix, or both start and end.
-        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      description: |-
+        The range is required: give `prefix`, or both `start` and `end`.
+
+        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
+        `POST /api/v1/sessions`.
       x-described-parameters: [once]
       parameters:
         - $ref: '#/components/parameters/Prefix'
@@ -497,9 +613,12 @@ paths:
         - $ref: '#/components/parameters/End'
       responses:
         '200':
-          description: The number of deleted keys, and the revision of the store
+          description: The keys were deleted.
           content:
             application/json:
+              example:
+                deleted: 3
+                revision: '5'
               schema:
                 type: object
                 title: DeletedRange
@@ -510,8 +629,10 @@ paths:
                   deleted:
                     type: integer
                     format: int64
+                    description: The number of deleted keys
                   revision:
                     type: string
+                    description: The store's revision
         '400':
           $ref: '#/components/responses/BadRequest'
         '414':
@@ -527,12 +648,17 @@ paths:
       tags:
         - Ranges
       operationId: runTransaction
-      summary: Compare keys, then run one of two lists of operations
-      description: |
-        If all conditions hold, the operations of `success` run, else those of `failure`. They run in order, in one
-        revision. Unknown fields are rejected. Instead of `key`, `prefix`, `start`, `end` and `value`, a field with
-        `_base64` at the end of its name takes bytes that are not UTF-8.
-        With `once=true` and the header `X-KV-Once`, a retry returns the first result (see `openSession`).
+      summary: Run a transaction
+      description: |-
+        If all conditions in `compare` hold, the operations in `success` run. Otherwise those in `failure` run. The
+        operations run in order and in one revision, and each sees the changes of the earlier ones. For a guide, see
+        src-docs/how-to/transactions.md.
+
+        A transaction cannot write a key twice. It accepts keys of up to 64 KiB, so use it for keys that are too long for
+        a URI. By default, its body has at most 4 MiB. For the other limits, see src-docs/reference/limits.md.
+
+        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
+        `POST /api/v1/sessions`.
       x-described-parameters: [once]
       requestBody:
         required: true
@@ -557,9 +683,15 @@ paths:
                         key: color
       responses:
         '200':
-          description: The result
+          description: The transaction ran. `succeeded` says whether the conditions held.
           content:
             application/json:
+              example:
+                succeeded: true
+                revision: '9'
+                results:
+                  - mod_revision: '9'
+                  - deleted: 2
               schema:
                 $ref: '#/components/schemas/TransactionResult'
         '400':
@@ -580,18 +712,22 @@ paths:
         - Ranges
       operationId: search
       summary: Find a text in keys or values
-      description: A request examines at most 50,000 keys or 16 MiB, so a page can be empty and have a cursor. Leaves out what the user may not read.
+      description: |-
+        The store has no search index, so the node scans the keys. One request examines at most 50,000 keys or 16 MiB. **A
+        page can therefore be empty and still have a `cursor`.** Continue until a response has no cursor.
+
+        Each page shows the newest revision. The node omits the keys that the user may not read.
       parameters:
         - name: q
           in: query
           required: true
-          description: The text; 1 to 256 bytes
+          description: The text to find, of 1 to 256 bytes
           schema:
             type: string
         - $ref: '#/components/parameters/Prefix'
         - name: in
           in: query
-          description: Where to look
+          description: Where to search
           schema:
             type: string
             enum:
@@ -607,7 +743,7 @@ paths:
             default: false
         - name: limit
           in: query
-          description: Maximum number of matches
+          description: The maximum number of matches in a page
           schema:
             type: integer
             minimum: 1
@@ -615,7 +751,7 @@ paths:
             default: 100
         - name: cursor
           in: query
-          description: The cursor of the previous page; repeat the other parameters
+          description: The `cursor` of the previous page. Repeat the other parameters with it.
           schema:
             type: string
         - $ref: '#/components/parameters/Consistency'
@@ -624,6 +760,16 @@ paths:
           description: A page of matches
           content:
             application/json:
+              example:
+                revision: '12'
+                examined: 2
+                items:
+                  - key: app/color
+                    size: 4
+                    create_revision: '11'
+                    mod_revision: '11'
+                    version: '1'
+                    excerpt: blue
               schema:
                 $ref: '#/components/schemas/SearchPage'
         '400':
@@ -638,11 +784,11 @@ paths:
         - Keys
       operationId: getHistory
       summary: List the versions of a key, newest first
-      description: Versions that were compacted are missing.
+      description: For example, `GET /api/v1/history?key=color`. Versions that compaction has removed are missing.
       parameters:
         - name: key
           in: query
-          description: The key; required without `key_base64`
+          description: The key. Give either `key` or `key_base64`.
           schema:
             type: string
         - name: key_base64
@@ -652,7 +798,7 @@ paths:
             type: string
         - name: limit
           in: query
-          description: Maximum number of versions
+          description: The maximum number of versions in a page
           schema:
             type: integer
             minimum: 1
@@ -660,7 +806,7 @@ paths:
             default: 100
         - name: cursor
           in: query
-          description: The cursor of the previous page
+          description: The `cursor` of the previous page
           schema:
             type: string
         - $ref: '#/components/parameters/Consistency'
@@ -669,6 +815,23 @@ paths:
           description: A page of versions
           content:
             application/json:
+              example:
+                revision: '10'
+                compact_revision: '0'
+                items:
+                  - mod_revision: '10'
+                    deleted: true
+                    time: '2027-01-04T18:44:04Z'
+                  - value: red
+                    create_revision: '6'
+                    mod_revision: '9'
+                    version: '2'
+                    time: '2027-01-04T18:44:04Z'
+                  - value: blue
+                    create_revision: '6'
+                    mod_revision: '6'
+                    version: '1'
+                    time: '2027-01-04T18:44:04Z'
               schema:
                 $ref: '#/components/schemas/History'
         '400':
@@ -687,7 +850,12 @@ paths:
         - Ranges
       operationId: getRevisionAt
       summary: Find the revision at a point in time
-      description: Requires `at`. The state at a time has no write of that time or later, and may lack those of the same second.
+      description: |-
+        Returns the revision that the store had at the point in time `at`, which is required. For example,
+        `GET /api/v1/revision?at=-5m` returns the revision of five minutes ago.
+
+        That revision includes no write that was made at the given time or later. It can also lack earlier writes of the
+        same second. See src-docs/concepts/revisions.md.
       parameters:
         - $ref: '#/components/parameters/At'
         - $ref: '#/components/parameters/Consistency'
@@ -696,6 +864,9 @@ paths:
           description: The revision
           content:
             application/json:
+              example:
+                revision: '12'
+                time: '2027-01-04T18:44:04Z'
               schema:
                 type: object
                 title: DatedRevision
@@ -704,15 +875,20 @@ paths:
                 properties:
                   revision:
                     type: string
+                    description: The revision at that point
                   time:
                     type: string
-                    description: The second in which it was written, in RFC 3339; missing if that is unknown
+                    description: The time of the revision, to the second and in RFC 3339. It is missing if it is unknown.
                   user:
                     type: string
-                    description: Who made the revision; missing if that is unknown, or if the client may not see this user
+                    description: >-
+                      The user who made the revision. It is missing if the author is unknown, or if the client may not see
+                      this user.
                   lease_expired:
                     type: boolean
-                    description: True if the revision is known to be the expiry of a lease; else missing
+                    description: >-
+                      `true` if the expiry of a lease is known to have made the revision, which then has no `user`.
+                      Otherwise it is missing.
         '400':
           $ref: '#/components/responses/BadRequest'
         '409':
@@ -729,11 +905,20 @@ paths:
         - Keys
       operationId: decodeValues
       summary: Show values as Kubernetes objects in YAML
-      description: Decodes the values in the request, and reads no keys. It needs a login, but no permission and no quorum.
+      description: |-
+        Converts the values in the request, as the Kubernetes API server stores them, to YAML. The route reads no keys, so
+        it needs a login, but no permission and no quorum. The body has the same size limit as that of a transaction.
+
+        If you send an older and a newer value, the YAML of the newer one marks the hidden entries that have changed. On a
+        node with a small heap, the size limit for an object is lower than that of the command line.
       requestBody:
         required: true
         content:
           application/json:
+            example:
+              items:
+                - value_base64: azhzAAoPCgJ2MRIJTmFtZXNwYWNlEggKBgoEc2hvcA==
+              show_secrets: false
             schema:
               type: object
               title: DecodeRequest
@@ -751,16 +936,30 @@ paths:
                     properties:
                       value:
                         type: string
+                        description: The value
                       value_base64:
                         type: string
                 show_secrets:
                   type: boolean
-                  description: Whether the YAML has the data of Secrets
+                  description: Whether to include the data of Secrets in the YAML
       responses:
         '200':
-          description: One item for each value. It has no fields if the value is no Kubernetes object.
+          description: One item for each value. An item has no fields if its value is not a Kubernetes object.
           content:
             application/json:
+              example:
+                items:
+                  - yaml: |
+                      apiVersion: v1
+                      kind: Namespace
+                      metadata:
+                        name: shop
+                      spec: {}
+                      status: {}
+                    hidden: false
+                    api_version: v1
+                    kind: Namespace
+                    name: shop
               schema:
                 type: object
                 title: DecodedValues
@@ -769,6 +968,7 @@ paths:
                 properties:
                   items:
                     type: array
+                    description: The decoded values, in the order of the request
                     items:
                       type: object
                       title: DecodedValue
@@ -781,12 +981,16 @@ paths:
                           description: Whether the YAML withholds data that can be secret
                         api_version:
                           type: string
+                          description: The API version of the object
                         kind:
                           type: string
+                          description: The kind of the object
                         namespace:
                           type: string
+                          description: The namespace of the object, if it has one
                         name:
                           type: string
+                          description: The name of the object
         '400':
           $ref: '#/components/responses/BadRequest'
         '413':
@@ -801,26 +1005,38 @@ paths:
         - Ranges
       operationId: getDiff
       summary: List the keys that differ between two points in time
-      description: |
-        A point is a revision, a time in RFC 3339, or a distance such as `-5m`. A page may be empty although more follow.
+      description: |-
+        Lists the keys whose value or lease differs between two points, in the order of the keys, and says what
+        `POST /api/v1/revert` would do with each. For example, `GET /api/v1/diff?prefix=app/&from=-5m` shows what has
+        changed in the last five minutes. A point is a revision or a time, as in `GET /api/v1/revision`. The user needs
+        permission to read the keys.
 
-        The parameters `key`, `only_deleted`, `undo` and `include_leased` are those of a revert. `undo` replaces `from`.
+        A page also ends after some MiB. It can be empty and still have a `cursor`, so continue until a response has none.
+
+        The route accepts four more query parameters:
+
+        - `key` compares one key instead of a prefix.
+        - `undo=REVISION` replaces `from`. The diff then has only the keys that this revision changed, and compares them
+          with their state before it.
+        - `only_deleted=true` lists only the keys that were deleted after the older point and are missing at the newer
+          one. Unless you also give `undo`, `before` is then the last state of a key before its deletion.
+        - `include_leased=true` plans a revert that also changes keys that had or have a lease.
       x-described-parameters: [key, only_deleted, undo, include_leased]
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - name: from
           in: query
-          description: The older point; required without `cursor`
+          description: The older point. It is required unless you give `undo` or `cursor`.
           schema:
             type: string
         - name: to
           in: query
-          description: The newer point; by default the current revision
+          description: The newer point. The default is the current revision.
           schema:
             type: string
         - name: limit
           in: query
-          description: Maximum number of keys to compare of each point
+          description: The maximum number of keys that a page compares from each of the two points
           schema:
             type: integer
             minimum: 1
@@ -828,7 +1044,7 @@ paths:
             default: 1000
         - name: cursor
           in: query
-          description: The cursor of the previous page. It replaces the prefix and the points
+          description: The `cursor` of the previous page. It replaces the prefix and the points.
           schema:
             type: string
       responses:
@@ -836,6 +1052,19 @@ paths:
           description: A page of differences
           content:
             application/json:
+              example:
+                from_revision: '12'
+                revision: '13'
+                items:
+                  - change: deleted
+                    action: restore
+                    key: app/color
+                    before:
+                      value: blue
+                      create_revision: '11'
+                      mod_revision: '11'
+                      version: '1'
+                atomic: true
               schema:
                 $ref: '#/components/schemas/Diff'
         '400':
@@ -859,42 +1088,61 @@ paths:
       tags:
         - Ranges
       operationId: revert
-      summary: Put the keys of a prefix back as they were
-      description: |
-        Undoes the differences between `to` and `plan_revision` with new writes, and leaves keys alone that changed after
-        `plan_revision`. Each request executes a part, and is safe to repeat. Continue while the answer has a cursor.
+      summary: 'Undo changes: restore keys to an earlier state'
+      description: |-
+        Undoes the differences that `GET /api/v1/diff` has listed, with new writes. For example, if the diff of `app/` has
+        `from_revision` 3 and `revision` 6, send `POST /api/v1/revert?prefix=app/&to=3&plan_revision=6`. The node does not
+        touch keys that have changed after `plan_revision`. The user needs permission to read the keys, and to write those
+        that differ. For a guide, see src-docs/how-to/undo-a-mistake.md.
 
-        The parameter `key` selects one key instead of a prefix, and `only_deleted=true` only the keys that were deleted and are
-        still missing. Each gets its last value. A plan of up to 128 keys and 1.5 MiB is written in one transaction.
-        `undo=REVISION` replaces `to`, selects what this revision changed, and keeps later changes. It needs no other parameter.
+        The route accepts three more query parameters:
+
+        - `key` reverts one key instead of a prefix.
+        - `only_deleted=true` restores only the keys that were deleted and are still missing. Each gets its last value.
+        - `undo=REVISION` replaces `to`. It reverts only what this revision changed, and keeps later changes. It needs no
+          other parameter: `POST /api/v1/revert?undo=5`.
+
+        **One request executes only a part of the revert**, and its response counts only that part. While the response has
+        a `cursor`, send `POST /api/v1/revert?cursor=CURSOR` to any node. A revert of up to 128 keys and 1.5 MiB is one
+        transaction. If it has to compare many keys, it still takes several requests, of which only one writes.
+
+        Each request is safe to repeat, also after a 504. If a write fails after others have succeeded, the response is
+        200, and the request with its cursor starts with the failed write.
+
+        The history must contain the older point until the last request. Otherwise the response is 410. The command
+        `paxoskv revert` needs that point only while it plans, and can also read it from an archive.
       x-described-parameters: [key, only_deleted, undo]
       parameters:
         - name: prefix
           in: query
-          description: The beginning of the keys; required without `cursor`. An empty prefix means all keys
+          description: >-
+            The prefix of the keys. An empty prefix means all keys. It is required unless you give `key`, `undo` or
+            `cursor`.
           schema:
             type: string
         - name: to
           in: query
-          description: The point to go back to, usually `from_revision` of a diff; required without `cursor`
+          description: >-
+            The point to go back to, usually `from_revision` of the diff. It is required unless you give `undo` or
+            `cursor`.
           schema:
             type: string
         - name: plan_revision
           in: query
-          description: The `revision` of that diff; required without `cursor`
+          description: The `revision` of the diff. It is required unless you give `undo` or `cursor`.
           schema:
             type: integer
             format: int64
             minimum: 1
         - name: include_leased
           in: query
-          description: Also revert keys that had or have a lease. They are written without one
+          description: Also revert keys that had or have a lease. They are written without a lease.
           schema:
             type: boolean
             default: false
         - name: cursor
           in: query
-          description: The cursor of the previous part. It replaces the other parameters
+          description: The `cursor` of the previous response. It replaces the other parameters.
           schema:
             type: string
       responses:
@@ -902,6 +1150,10 @@ paths:
           description: What this request has done
           content:
             application/json:
+              example:
+                reverted: 1
+                skipped: 0
+                left: []
               schema:
                 $ref: '#/components/schemas/RevertedPart'
         '400':
@@ -928,17 +1180,32 @@ paths:
         - Ranges
       operationId: watch
       summary: Stream the changes of a key or a prefix
-      description: |
-        Server-Sent Events, one for each revision with changes, with its `time` if that is known.
-        The id of an event is its revision. To resume at any node, send
-        the last id in the header `Last-Event-ID`. Events of the type `progress` report the revision of the store. An event of
-        the type `problem` is the last one.
+      description: |-
+        Streams changes as [Server-Sent Events](https://html.spec.whatwg.org/multipage/server-sent-events.html), for
+        example for `GET /api/v1/watch?prefix=app/`. For a guide, see src-docs/how-to/watch.md. The stream has three types
+        of events:
 
-        The stream ends if the client does not read for long while the node needs the memory.
+        - An event without a type has all `changes` of one `revision`, and the `time` of the revision if that is known.
+          Its `id` is the revision. The `type` of a change is `put` or `delete`.
+        - A `progress` event has an `id` and no changes. It means that the node has sent everything up to this revision.
+          The node sends one at the start, and one every 15 seconds while nothing changes, or at the
+          `watch.progress-interval` if that is shorter. While the client is lagging, the node sends an empty comment
+          instead.
+        - A `problem` event has an error as its data, and is the last event. For example, the node sends it if the next
+          revision gets compacted during the watch. If the first revision is compacted already, the response is 410
+          instead.
+
+        **To resume after a lost connection**, send the last `id` in the header `Last-Event-ID`, to any node. No change is
+        lost or repeated. A browser's `EventSource` does this by itself, but it gives up on any status except 200, such as
+        a 503 during a restart.
+
+        A node that has had no leader for 3 seconds ends its streams, so resume at another node. A new watch on that node
+        waits for a leader until the `request-timeout`, and then gets 503. A node that needs memory also ends a stream
+        whose client has not read for a long time.
       parameters:
         - name: key
           in: query
-          description: The key; required without `key_base64` and `prefix`
+          description: The key to watch. Give one of `key`, `key_base64` and `prefix`.
           schema:
             type: string
         - name: key_base64
@@ -948,32 +1215,34 @@ paths:
             type: string
         - name: prefix
           in: query
-          description: The beginning of the keys. An empty prefix means all keys
+          description: The prefix of the keys to watch. An empty prefix means all keys.
           schema:
             type: string
         - name: from_revision
           in: query
-          description: The first revision; the next one if it is absent
+          description: The first revision to send. The default is the next revision.
           schema:
             type: integer
             format: int64
             minimum: 1
         - name: prev
           in: query
-          description: Whether to tell what a change replaced
+          description: Whether each change includes the version that it replaced. The default is `false`.
           schema:
             type: boolean
         - name: Last-Event-ID
           in: header
-          description: The last event that the client has got. It replaces `from_revision`
+          description: The `id` of the last event that the client has received. It overrides `from_revision`.
           schema:
             type: string
       responses:
         '200':
-          description: The changes, until the client disconnects or the node loses its leader
+          description: The stream of events
           headers:
             X-KV-Cluster-Id:
-              description: The cluster that the revisions belong to
+              description: >-
+                The id of the cluster. If it differs from that of your previous stream, the revisions do not continue, so
+                read the keys again.
               schema:
                 type: string
             X-KV-Revision:
@@ -1002,9 +1271,13 @@ paths:
       summary: List all leases
       responses:
         '200':
-          description: The ids
+          description: The ids of all leases
           content:
             application/json:
+              example:
+                revision: '15'
+                leases:
+                  - '694d8f0000000001'
               schema:
                 $ref: '#/components/schemas/LeaseList'
         '503':
@@ -1013,7 +1286,7 @@ paths:
       tags:
         - Leases
       operationId: grantLease
-      summary: Grant a lease
+      summary: Create a lease
       requestBody:
         required: true
         content:
@@ -1027,15 +1300,20 @@ paths:
               properties:
                 ttl:
                   type: string
-                  description: Seconds until the lease expires without a renewal, or a duration such as `5m`
+                  description: >-
+                    The time after which the lease expires unless it is renewed. Give seconds, or a duration such as `5m`.
+                    The node raises it to at least 2 seconds.
                 id:
                   type: string
-                  description: 'The id (default: a random one)'
+                  description: The id, if you want to choose it. The default is a random id.
       responses:
         '201':
-          description: The id and the TTL
+          description: The lease was created.
           content:
             application/json:
+              example:
+                id: '694d8f0000000001'
+                ttl: '30'
               schema:
                 $ref: '#/components/schemas/GrantedLease'
         '400':
@@ -1048,11 +1326,17 @@ paths:
         - Leases
       operationId: openSession
       summary: Open a client session for exactly-once writes
-      description: |
-        The session lives as long as a new lease with the same id. A put, delete or transaction with the parameter
-        `once=true` and the header `X-KV-Once: SESSION/SEQUENCE/MARK` takes effect once, however often it is sent. The mark is
-        the lowest sequence whose result the client still needs. A response with the header `X-KV-Result` is the final result
-        of the write; any other error concerns only that attempt.
+      description: |-
+        In a client session, a write takes effect exactly once, however often you send it, and each retry returns the
+        first result. The node also creates a lease with the id of the session. Renew that lease to keep the session, and
+        revoke it to close the session. For a guide, see src-docs/how-to/exactly-once.md.
+
+        Send a put, delete or transaction with the query parameter `once=true` and the header
+        `X-KV-Once: SESSION/SEQUENCE/MARK`. `SESSION` is the id of the session. `SEQUENCE` is a new number for each write,
+        which all its attempts share. `MARK` is the lowest sequence whose result you still need.
+
+        A response with the header `X-KV-Result` is the final result of the write. An error without this header concerns
+        only that attempt.
       requestBody:
         required: true
         content:
@@ -1073,9 +1357,12 @@ paths:
                   maxLength: 0
       responses:
         '201':
-          description: The id and the TTL
+          description: The session is open.
           content:
             application/json:
+              example:
+                id: '7d34e0f523309a06'
+                ttl: '60'
               schema:
                 $ref: '#/components/schemas/GrantedLease'
         '400':
@@ -1092,9 +1379,16 @@ paths:
       summary: Show a lease and its keys
       responses:
         '200':
-          description: The TTL, the remaining seconds and the keys
+          description: The lease
           content:
             application/json:
+              example:
+                id: '694d8f0000000001'
+                ttl: '30'
+                remaining: '29'
+                keys:
+                  - key: workers/a
+                revision: '15'
               schema:
                 $ref: '#/components/schemas/Lease'
         '404':
@@ -1106,7 +1400,7 @@ paths:
       summary: Revoke a lease and delete its keys
       responses:
         '200':
-          description: Revoked
+          description: The lease was revoked, and its keys were deleted.
           content:
             application/json:
               schema:
@@ -1123,9 +1417,11 @@ paths:
       summary: Renew a lease
       responses:
         '200':
-          description: The TTL
+          description: The lease was renewed.
           content:
             application/json:
+              example:
+                ttl: '30'
               schema:
                 $ref: '#/components/schemas/RenewedLease'
         '404':
@@ -1136,7 +1432,9 @@ paths:
         - Leases
       operationId: listLocks
       summary: List locks and elections
-      description: By name. Leaves out what the user may not read.
+      description: >-
+        Lists the locks in the order of their names, and omits those that the user may not read. The node examines at most
+        100,000 leases and keys, so check `more` in the response.
       parameters:
         - name: limit
           in: query
@@ -1151,6 +1449,12 @@ paths:
           description: The locks that have an owner
           content:
             application/json:
+              example:
+                revision: '16'
+                locks:
+                  - name: backup
+                    contenders: 1
+                more: false
               schema:
                 $ref: '#/components/schemas/LockList'
         '400':
@@ -1164,7 +1468,7 @@ paths:
       - name: name
         in: path
         required: true
-        description: The name of the lock
+        description: The name of the lock. Escape a slash as `%2F`.
         schema:
           type: string
     get:
@@ -1172,11 +1476,17 @@ paths:
         - Leases
       operationId: getLock
       summary: Show the owner of a lock
+      description: If the lock has no owner, the response is 404 `not_locked`.
       responses:
         '200':
-          description: The key, the value, the lease and the revision of the owner
+          description: The owner
           content:
             application/json:
+              example:
+                key: backup/694d8f0000000001
+                lease: '694d8f0000000001'
+                revision: '16'
+                value: node-1
               schema:
                 $ref: '#/components/schemas/LockOwner'
         '404':
@@ -1186,10 +1496,21 @@ paths:
         - Leases
       operationId: lock
       summary: Acquire a lock for a lease
+      description: |-
+        The lease owns the lock until you release the lock or the lease ends. The `revision` in the response is the
+        fencing token. For a guide, see src-docs/how-to/recipes.md.
+
+        If another lease owns the lock, the request waits for the time in `wait`, and then gets 409 `locked`. Your lease
+        keeps its position in the queue, so repeat the request to wait longer. A repeated request writes nothing until the
+        lease gets the lock.
+
+        The name of a lock is a key prefix, so any older key below `NAME/` blocks the lock.
       parameters:
         - name: wait
           in: query
-          description: Seconds to wait for the lock, at most 60
+          description: >-
+            How long to wait for the lock, in seconds or as a duration such as `30s`. The default is 0, and the node waits
+            at most 60 seconds.
           schema:
             type: integer
       requestBody:
@@ -1206,20 +1527,25 @@ paths:
               properties:
                 lease:
                   type: string
+                  description: The id of the lease that will own the lock
                 value:
                   type: string
-                  description: Describes the owner
+                  description: A description of the owner, such as the address of an elected leader
       responses:
         '200':
-          description: The key, and a revision that grows with each owner
+          description: The lease owns the lock.
           content:
             application/json:
+              example:
+                key: backup/694d8f0000000001
+                lease: '694d8f0000000001'
+                revision: '16'
               schema:
                 $ref: '#/components/schemas/Lock'
         '404':
           $ref: '#/components/responses/NotFound'
         '409':
-          description: Another lease owns the lock
+          description: '`locked`: another lease owns the lock, or another key blocks it.'
           content:
             application/problem+json:
               schema:
@@ -1228,17 +1554,17 @@ paths:
       tags:
         - Leases
       operationId: unlock
-      summary: Release a lock
+      summary: Release a lock, or leave its queue
       parameters:
         - name: lease
           in: query
           required: true
-          description: The id of the lease that has or waits for the lock
+          description: The id of the lease that owns the lock or waits for it
           schema:
             type: string
       responses:
         '200':
-          description: Released
+          description: The lease has released the lock, or has left the queue.
           content:
             application/json:
               schema:
@@ -1256,12 +1582,12 @@ paths:
         - name: name
           in: path
           required: true
-          description: The name of the lock
+          description: The name of the lock. Escape a slash as `%2F`.
           schema:
             type: string
         - name: limit
           in: query
-          description: Maximum number of contenders
+          description: The maximum number of contenders, which are the owner and the waiters
           schema:
             type: integer
             minimum: 1
@@ -1269,9 +1595,19 @@ paths:
             default: 100
       responses:
         '200':
-          description: The start of the queue
+          description: The first contenders in the queue
           content:
             application/json:
+              example:
+                revision: '16'
+                count: 1
+                queue:
+                  - key: backup/694d8f0000000001
+                    revision: '16'
+                    value: node-1
+                    lease: '694d8f0000000001'
+                    ttl: '30'
+                    remaining: '29'
               schema:
                 $ref: '#/components/schemas/LockQueue'
         '400':
@@ -1287,13 +1623,17 @@ paths:
       tags:
         - Users
       operationId: authStatus
-      summary: Show whether clients have to log in
+      summary: Show whether authentication is enabled
+      description: This route needs no login.
       security: []
       responses:
         '200':
-          description: Whether authentication is enabled, and the number of changes of users and roles
+          description: The state of authentication
           content:
             application/json:
+              example:
+                enabled: true
+                auth_revision: '7'
               schema:
                 $ref: '#/components/schemas/AuthStatus'
         '503':
@@ -1303,13 +1643,24 @@ paths:
       tags:
         - Users
       operationId: getMe
-      summary: Show who the client is and what it may do
-      description: Needs no quorum.
+      summary: Show the client's user, roles and permissions
+      description: This route needs no quorum.
       responses:
         '200':
           description: The user and its permissions
           content:
             application/json:
+              example:
+                auth_enabled: true
+                user: alice
+                roles:
+                  - app
+                administrator: false
+                cluster_administrator: false
+                permissions:
+                  - access: readwrite
+                    start: app/
+                    end: app0
               schema:
                 $ref: '#/components/schemas/Me'
         '401':
@@ -1322,6 +1673,7 @@ paths:
         - Users
       operationId: login
       summary: Log in and get a token
+      description: 'Send the token with later requests in the header `Authorization: Bearer TOKEN`.'
       security: []
       requestBody:
         required: true
@@ -1338,13 +1690,18 @@ paths:
               properties:
                 user:
                   type: string
+                  description: The name of the user
                 password:
                   type: string
+                  description: The password of the user
       responses:
         '200':
-          description: The token, and the seconds until it expires
+          description: The login succeeded.
           content:
             application/json:
+              example:
+                token: _PJjrCFkk7UAAAGi...
+                expires_in: '300'
               schema:
                 $ref: '#/components/schemas/Token'
         '401':
@@ -1358,10 +1715,11 @@ paths:
       tags:
         - Users
       operationId: enableAuth
-      summary: Require a login from all clients
+      summary: Enable authentication
+      description: Afterwards, clients must log in. First create the user `root`, and grant it the role `root`.
       responses:
         '200':
-          description: Enabled
+          description: Authentication is enabled.
           content:
             application/json:
               schema:
@@ -1377,10 +1735,11 @@ paths:
       tags:
         - Users
       operationId: disableAuth
-      summary: Let clients do everything without a login
+      summary: Disable authentication
+      description: Afterwards, clients need no login.
       responses:
         '200':
-          description: Disabled
+          description: Authentication is disabled.
           content:
             application/json:
               schema:
@@ -1397,7 +1756,7 @@ paths:
       summary: List all users
       responses:
         '200':
-          description: The names
+          description: The names of the users
           content:
             application/json:
               schema:
@@ -1425,12 +1784,13 @@ paths:
               properties:
                 name:
                   type: string
+                  description: The name of the user
                 password:
                   type: string
-                  description: Without one, the user logs in with a client certificate
+                  description: The password. Omit it for a user who logs in with a client certificate.
       responses:
         '200':
-          description: Created
+          description: The user was created.
           content:
             application/json:
               schema:
@@ -1453,9 +1813,14 @@ paths:
       summary: Show a user
       responses:
         '200':
-          description: The roles
+          description: The user and its roles
           content:
             application/json:
+              example:
+                name: alice
+                has_password: true
+                roles:
+                  - app
               schema:
                 $ref: '#/components/schemas/User'
         '403':
@@ -1471,7 +1836,7 @@ paths:
       summary: Delete a user
       responses:
         '200':
-          description: Deleted
+          description: The user was deleted.
           content:
             application/json:
               schema:
@@ -1503,9 +1868,10 @@ paths:
               properties:
                 password:
                   type: string
+                  description: The new password, which must not be empty
       responses:
         '200':
-          description: Changed. The logins of the user end
+          description: The password was changed, which ends all logins with the old one.
           content:
             application/json:
               schema:
@@ -1527,7 +1893,7 @@ paths:
       summary: Grant a role to a user
       responses:
         '200':
-          description: Granted
+          description: The user has the role.
           content:
             application/json:
               schema:
@@ -1545,7 +1911,7 @@ paths:
       summary: Revoke a role from a user
       responses:
         '200':
-          description: Revoked
+          description: The role was revoked.
           content:
             application/json:
               schema:
@@ -1564,7 +1930,7 @@ paths:
       summary: List all roles
       responses:
         '200':
-          description: The names
+          description: The names of the roles
           content:
             application/json:
               schema:
@@ -1591,9 +1957,10 @@ paths:
               properties:
                 name:
                   type: string
+                  description: The name of the role
       responses:
         '200':
-          description: Created
+          description: The role was created.
           content:
             application/json:
               schema:
@@ -1616,9 +1983,15 @@ paths:
       summary: Show a role
       responses:
         '200':
-          description: The permissions
+          description: The role and its permissions
           content:
             application/json:
+              example:
+                name: app
+                permissions:
+                  - access: readwrite
+                    start: app/
+                    end: app0
               schema:
                 $ref: '#/components/schemas/Role'
         '403':
@@ -1634,7 +2007,7 @@ paths:
       summary: Delete a role
       responses:
         '200':
-          description: Deleted, and revoked from all users
+          description: The role was deleted, and revoked from all users.
           content:
             application/json:
               schema:
@@ -1653,6 +2026,9 @@ paths:
         - Users
       operationId: grantPermission
       summary: Permit a role to read or write keys
+      description: >-
+        Name the keys with `key`, with `prefix`, or with `start` and `end`. For example,
+        `PUT /api/v1/auth/roles/app/permissions?access=readwrite&prefix=app/`.
       parameters:
         - name: access
           in: query
@@ -1674,7 +2050,7 @@ paths:
         - $ref: '#/components/parameters/End'
       responses:
         '200':
-          description: Granted
+          description: The role has the permission.
           content:
             application/json:
               schema:
@@ -1692,6 +2068,8 @@ paths:
         - Users
       operationId: revokePermission
       summary: Remove a permission from a role
+      description: >-
+        Removes the permission for exactly these keys. Name them with `key`, with `prefix`, or with `start` and `end`.
       parameters:
         - name: key
           in: query
@@ -1703,7 +2081,7 @@ paths:
         - $ref: '#/components/parameters/End'
       responses:
         '200':
-          description: Removed
+          description: The permission was removed.
           content:
             application/json:
               schema:
@@ -1722,7 +2100,9 @@ paths:
         - Cluster
       operationId: getCluster
       summary: Show a node and its cluster
-      description: Works without a quorum, unless `confirmed` is set.
+      description: >-
+        Shows what this node knows. The node answers immediately, in every state and without a quorum, unless you set
+        `confirmed=true`.
       parameters:
         - $ref: '#/components/parameters/Confirmed'
       responses:
@@ -1742,10 +2122,15 @@ paths:
         - Cluster
       operationId: getClusterStatus
       summary: Collect the status of all members
-      description: Needs no quorum. Waits up to two seconds for other members.
+      description: |-
+        This node asks all members for their status, and waits up to 2 seconds for them. In the response, `alarms` and
+        `notices` say what is wrong and what to do. The description of the object `Alarm` lists their codes.
+
+        The route needs no quorum, but the first check of a password does. During an outage, log in with a token or a
+        client certificate.
       responses:
         '200':
-          description: The status, and what is wrong
+          description: The health of the cluster, its alarms, and the status of each member
           content:
             application/json:
               schema:
@@ -1759,19 +2144,22 @@ paths:
       tags:
         - Cluster
       operationId: getClusterTimeline
-      summary: Get the figures of the last hour and the recent events
-      description: Needs no quorum.
+      summary: Show the load of the last hour and the recent events
+      description: >-
+        Each node collects the status of all members every 10 seconds and after an election, and keeps the results in
+        memory. After a start, it copies the earlier results from another member. The timeline misses an alarm that begins
+        and ends between two collections. The route needs no quorum.
       parameters:
         - name: seconds
           in: query
-          description: The period of the figures
+          description: How many seconds the samples in `figures` reach back
           schema:
             type: integer
             minimum: 1
             default: 3600
       responses:
         '200':
-          description: What this node has seen
+          description: The samples and events that this node has collected
           content:
             application/json:
               schema:
@@ -1804,14 +2192,18 @@ paths:
                 properties:
                   config_epoch:
                     type: string
+                    description: The number of the newest configuration
                   config_committed:
                     type: boolean
+                    description: >-
+                      Whether the newest configuration applies and is replicated, so that the next change can start
                   settled:
                     type: boolean
                     deprecated: true
                     description: An alias of `config_committed`
                   members:
                     type: array
+                    description: The members
                     items:
                       $ref: '#/components/schemas/Member'
                   removed:
@@ -1828,9 +2220,11 @@ paths:
         - Cluster
       operationId: addMember
       summary: Add a member as a learner
-      description: |
-        A learner receives the log but does not vote. Promote it once it has caught up. Missing fields are read from the
-        node at `peer_address`, which must be running.
+      description: |-
+        A learner receives the log, but does not vote. Promote it once it has caught up.
+
+        Start the new node first, with `paxoskv node --join`. This node reads `member_id`, `name`, `http_address` and
+        `grpc_address` from the new node at `peer_address`, unless the request has these fields.
       parameters:
         - $ref: '#/components/parameters/ExpectedEpoch'
       requestBody:
@@ -1846,18 +2240,19 @@ paths:
               properties:
                 member_id:
                   type: string
-                  description: 16 hexadecimal digits
+                  description: The id of the new member
                 name:
                   type: string
+                  description: The name of the new member
                 peer_address:
                   type: string
-                  description: host:port for peers
+                  description: The address for other members, as `host:port`
                 http_address:
                   type: string
-                  description: host:port for REST clients
+                  description: The address for REST clients, as `host:port`
                 grpc_address:
                   type: string
-                  description: host:port for gRPC clients
+                  description: The address for gRPC clients, as `host:port`
                 peer:
                   type: string
                   deprecated: true
@@ -1876,9 +2271,10 @@ paths:
                   description: An alias of the parameter `expected_epoch`
       responses:
         '201':
-          description: Added
+          description: The node was added as a learner.
           headers:
             Location:
+              description: The path of the new member
               schema:
                 type: string
           content:
@@ -1890,8 +2286,10 @@ paths:
                     properties:
                       member_id:
                         type: string
+                        description: The id of the new member
                       name:
                         type: string
+                        description: The name of the new member
         '400':
           $ref: '#/components/responses/BadRequest'
         '409':
@@ -1915,6 +2313,13 @@ paths:
           description: The member
           content:
             application/json:
+              example:
+                member_id: '0ed37ac313340764'
+                name: n1
+                role: voter
+                peer_address: localhost:3000
+                http_address: localhost:4000
+                grpc_address: localhost:5000
               schema:
                 $ref: '#/components/schemas/Member'
         '400':
@@ -1934,7 +2339,7 @@ paths:
         - $ref: '#/components/parameters/ExpectedEpoch'
         - name: force
           in: query
-          description: Whether to change the peer address of a voter even if that could cost the quorum
+          description: Change the peer address of a voter even if the cluster could lose its quorum as a result.
           schema:
             type: boolean
       requestBody:
@@ -1948,12 +2353,16 @@ paths:
               properties:
                 name:
                   type: string
+                  description: The new name
                 peer_address:
                   type: string
+                  description: The address for other members, as `host:port`
                 http_address:
                   type: string
+                  description: The address for REST clients, as `host:port`
                 grpc_address:
                   type: string
+                  description: The address for gRPC clients, as `host:port`
                 peer:
                   type: string
                   deprecated: true
@@ -1968,7 +2377,7 @@ paths:
                   description: An alias of `grpc_address`
       responses:
         '200':
-          description: Success
+          description: The member was changed.
           content:
             application/json:
               schema:
@@ -1988,12 +2397,13 @@ paths:
         - Cluster
       operationId: removeMember
       summary: Remove a member permanently
-      description: If the member is the leader, the leadership is transferred first. The id is never used again.
+      description: >-
+        If the member is the leader, the cluster transfers the leadership first. The id of the member is never used again.
       parameters:
         - $ref: '#/components/parameters/ExpectedEpoch'
       responses:
         '200':
-          description: Success
+          description: The member was removed.
           content:
             application/json:
               schema:
@@ -2015,12 +2425,13 @@ paths:
       tags:
         - Cluster
       operationId: promoteMember
-      summary: Promote a learner that has caught up to a voter
+      summary: Promote a learner to a voter
+      description: The learner must have caught up with the leader.
       parameters:
         - $ref: '#/components/parameters/ExpectedEpoch'
       responses:
         '200':
-          description: Success
+          description: The member is a voter.
           content:
             application/json:
               schema:
@@ -2047,7 +2458,7 @@ paths:
         - $ref: '#/components/parameters/ExpectedEpoch'
       responses:
         '200':
-          description: Success
+          description: The member is a learner.
           content:
             application/json:
               schema:
@@ -2068,6 +2479,8 @@ paths:
         - Cluster
       operationId: transferLeadership
       summary: Transfer the leadership
+      description: >-
+        The node answers when the transfer is complete. Send `{}` to let the cluster choose the most suitable follower.
       requestBody:
         required: true
         content:
@@ -2079,10 +2492,10 @@ paths:
               properties:
                 member_id:
                   type: string
-                  description: 'The new leader (default: the most up-to-date follower)'
+                  description: The id of the voter that becomes the leader. The default is the most up-to-date follower.
       responses:
         '200':
-          description: The member is the leader
+          description: The member is the leader.
           content:
             application/json:
               schema:
@@ -2103,18 +2516,34 @@ paths:
         - Usage
       operationId: getLoad
       summary: Show the load of all members in the last minute
-      description: Needs no quorum. Leaves out the keys that the user may not read. Only administrators see other clients.
+      description: |-
+        Shows the request rates by prefix, key and client, the slow requests and the watchers. The route needs no quorum.
+
+        Only administrators see the requests and watchers of other users. Each member checks the login itself. A member is
+        listed in `missing_members` if it rejects the login, or if its users differ from those of this node.
+
+        The members count as follows:
+
+        - Requests of all protocols count, including rejected ones. Locks, lease renewals and lease expiry do not count.
+        - A transaction or revert counts once for each of its writes. A transaction without writes counts once for each
+          read.
+        - Watch events add to `read_bytes`, but not to `reads`. Their `api` is `watch`.
+        - A range that is not a prefix counts for its first key. A long key counts for its first 256 bytes.
+        - Above about 100 operations per second, a node counts a random sample. The rate of a key with fewer than 5
+          samples is a lower bound.
+        - The counts are in memory, so they start again when a node restarts.
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - name: delimiter
           in: query
-          description: Divides keys into groups; 1 to 16 bytes
+          description: >-
+            The separator that divides keys into groups, of 1 to 16 bytes. It does not count at the start of a key.
           schema:
             type: string
             default: /
         - name: limit
           in: query
-          description: Maximum number of rows by writes, and of rows by reads
+          description: How many of the top entries by each of the four rates are in `prefixes`, `keys` and `clients`
           schema:
             type: integer
             minimum: 1
@@ -2139,12 +2568,15 @@ paths:
         - Usage
       operationId: getSizes
       summary: Find the largest groups of keys
-      description: Estimates the bytes of more than 100,000 keys. Needs no quorum. Leaves out what the user may not read.
+      description: >-
+        Returns the exact number and size of the keys below a prefix, the largest groups, and the quotas. The sizes do not
+        include the history. The route needs no quorum.
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - name: delimiter
           in: query
-          description: Divides keys into groups; 1 to 16 bytes
+          description: >-
+            The separator that divides keys into groups, of 1 to 16 bytes. It does not count at the start of a key.
           schema:
             type: string
             default: /
@@ -2161,6 +2593,28 @@ paths:
           description: The sizes
           content:
             application/json:
+              example:
+                revision: '16'
+                keys: '2'
+                bytes: '33'
+                estimated: false
+                complete: true
+                prefixes:
+                  - prefix: app/users/
+                    keys: '1'
+                    bytes: '20'
+                    estimated: false
+                  - key: app/color
+                    keys: '1'
+                    bytes: '13'
+                    estimated: false
+                quotas:
+                  - prefix: app/
+                    max_keys: '100000'
+                    max_bytes: '0'
+                    keys: '2'
+                    bytes: '33'
+                    in_force: true
               schema:
                 $ref: '#/components/schemas/Sizes'
         '400':
@@ -2174,8 +2628,8 @@ paths:
       tags:
         - Usage
       operationId: listHeldLeases
-      summary: List leases with their times
-      description: By id. Leaves out what the user may not read.
+      summary: List leases with their remaining time
+      description: Returns the first leases in the order of their ids. Only `root` sees leases without keys.
       parameters:
         - name: limit
           in: query
@@ -2190,6 +2644,15 @@ paths:
           description: The leases
           content:
             application/json:
+              example:
+                revision: '15'
+                leases:
+                  - id: '694d8f0000000001'
+                    ttl: '30'
+                    remaining: '29'
+                    keys: 1
+                    key: workers/a
+                more: false
               schema:
                 $ref: '#/components/schemas/HeldLeases'
         '400':
@@ -2203,8 +2666,8 @@ paths:
       tags:
         - Admin
       operationId: getAdminStatus
-      summary: Show a node, with or without a cluster
-      description: Needs no other node, and works in every state.
+      summary: Show the identity and state of this node
+      description: The node answers in every state, also before it has a cluster, and needs no other node.
       responses:
         '200':
           description: The state of the node
@@ -2218,9 +2681,9 @@ paths:
         - Admin
       operationId: bootstrap
       summary: Form a new cluster with this node as the only member
-      description: |
-        Only for a node that runs in managed mode and has no cluster. Repeating the request with the same ids returns the
-        same response and changes nothing.
+      description: >-
+        The node must run in managed mode, and must not have a cluster yet. If you repeat the request with the same ids,
+        you get the same response, and nothing changes.
       requestBody:
         required: true
         content:
@@ -2239,7 +2702,7 @@ paths:
                   description: The new cluster's id, 16 hexadecimal digits that no other cluster has
                 member_id:
                   type: string
-                  description: This node's `member_id` from `/api/v1/admin/status`
+                  description: The id of this node, from `GET /api/v1/admin/status`
       responses:
         '200':
           description: The node is the first member of the cluster
@@ -2251,10 +2714,13 @@ paths:
                 properties:
                   cluster_id:
                     type: string
+                    description: The id of the new cluster
                   member_id:
                     type: string
+                    description: The id of this node
                   config_epoch:
                     type: string
+                    description: The number of the newest configuration
         '400':
           $ref: '#/components/responses/BadRequest'
         '409':
@@ -2265,7 +2731,7 @@ paths:
         - Admin
       operationId: placeMember
       summary: Change the zone, host or leader priority of this node until it restarts
-      description: A missing field keeps its value. Needs no other node.
+      description: A field that you omit keeps its value. The route needs no other node. See src-docs/operations/zones.md.
       requestBody:
         required: true
         content:
@@ -2278,14 +2744,16 @@ paths:
               properties:
                 member_id:
                   type: string
-                  description: If given, any other member rejects the request
+                  description: The member that you want to change. If you give it, every other member answers with 409.
                 zone:
                   type: string
+                  description: The new zone
                 host:
                   type: string
+                  description: The new host
                 leader_priority:
                   type: string
-                  description: From 0 to 1000; a JSON number is accepted too
+                  description: The new leader priority, from 0 to 1000. A JSON number is accepted too.
       responses:
         '200':
           description: The new placement
@@ -2302,9 +2770,10 @@ paths:
       tags:
         - Admin
       operationId: scrub
-      summary: Read the stored data of this node, to find damage
-      description: |
-        Starts in the background. A damaged state is replaced by a copy from another member.
+      summary: Check the stored data of this node for corruption
+      description: >-
+        The node answers at once, and reads its data in the background. If its state is damaged, it replaces the state
+        with a copy from another member.
       responses:
         '202':
           description: The scrub has started
@@ -2316,6 +2785,7 @@ paths:
                 properties:
                   started:
                     type: boolean
+                    description: Whether the scrub has started
         '503':
           $ref: '#/components/responses/Unavailable'
   /api/v1/admin/compactions:
@@ -2323,10 +2793,10 @@ paths:
       tags:
         - Admin
       operationId: compact
-      summary: Delete the history below a revision
-      description: |
-        Revisions below this one can no longer be read. The current value of every key stays. Nodes free the space in the
-        background.
+      summary: Compact the history
+      description: >-
+        Removes the revisions before the given one, so that they cannot be read any more. The current value of every key
+        stays. The nodes free the space in the background.
       requestBody:
         required: true
         content:
@@ -2346,12 +2816,16 @@ paths:
           description: The history is compacted
           content:
             application/json:
+              example:
+                compact_revision: '5'
+                revision: '22'
               schema:
                 type: object
                 title: CompactionResult
                 properties:
                   compact_revision:
                     type: string
+                    description: The oldest revision that is kept
                   revision:
                     type: string
                     description: The store's revision
@@ -2374,6 +2848,14 @@ paths:
           description: The quotas, ordered by prefix
           content:
             application/json:
+              example:
+                quotas:
+                  - prefix: app/
+                    max_keys: '100000'
+                    max_bytes: '0'
+                    keys: '2'
+                    bytes: '33'
+                    in_force: true
               schema:
                 $ref: '#/components/schemas/QuotaList'
         '403':
@@ -2384,8 +2866,10 @@ paths:
       tags:
         - Admin
       operationId: setQuota
-      summary: Limit the keys with a prefix
-      description: The response comes when all existing keys were counted.
+      summary: Set the quota of a prefix
+      description: >-
+        Give `max_keys`, `max_bytes` or both, as in `PUT /api/v1/admin/quotas?prefix=app/&max_keys=100000`. The node
+        answers when all existing keys have been counted. See src-docs/operations/quotas.md.
       parameters:
         - $ref: '#/components/parameters/QuotaPrefix'
         - name: max_keys
@@ -2395,12 +2879,12 @@ paths:
             type: string
         - name: max_bytes
           in: query
-          description: The maximum size of the keys and their current values
+          description: The maximum size of the keys and their current values, in bytes
           schema:
             type: string
       responses:
         '200':
-          description: The quota is in force
+          description: The quota applies.
           content:
             application/json:
               schema:
@@ -2422,7 +2906,7 @@ paths:
         - $ref: '#/components/parameters/QuotaPrefix'
       responses:
         '200':
-          description: The keys are not limited any more
+          description: The quota was removed.
           content:
             application/json:
               schema:
@@ -2448,6 +2932,16 @@ paths:
           description: The classes, ordered by name
           content:
             application/json:
+              example:
+                classes:
+                  - name: batch
+                    users: []
+                    roles: []
+                    prefixes:
+                      - jobs/
+                    weight: 1
+                    max_requests_per_second: '0'
+                    max_bytes_per_second: '0'
               schema:
                 $ref: '#/components/schemas/RequestClassList'
         '403':
@@ -2460,17 +2954,24 @@ paths:
         - Admin
       operationId: setClass
       summary: Create or replace a class of requests
+      description: >-
+        A class selects requests by user, role or key prefix, and gives them a weight and rate limits. See
+        src-docs/how-to/share-a-cluster.md.
       parameters:
         - $ref: '#/components/parameters/ClassName'
       requestBody:
         required: true
         content:
           application/json:
+            example:
+              prefixes:
+                - jobs/
+              weight: 1
             schema:
               $ref: '#/components/schemas/RequestClass'
       responses:
         '200':
-          description: The class is in force
+          description: The class applies.
           content:
             application/json:
               schema:
@@ -2510,13 +3011,27 @@ paths:
       tags:
         - Admin
       operationId: getFollowProgress
-      summary: Show how far the move from an etcd is
-      description: A linearizable read. A cluster that has never followed is live, with the attempt 0.
+      summary: Show the progress of a migration from etcd
+      description: >-
+        This is a linearizable read, so it needs a quorum. It needs the role `root`. A cluster that has never followed an
+        etcd has the phase `live` and the attempt 0. See src-docs/how-to/follow-etcd.md.
       responses:
         '200':
           description: The progress
           content:
             application/json:
+              example:
+                phase: live
+                attempt: '0'
+                final_revision: '0'
+                disarmed: false
+                holds_leases: false
+                revision: '16'
+                lag_millis: '0'
+                report_age_millis: '-1'
+                compared_revision: '0'
+                failure: ''
+                obstacles: []
               schema:
                 type: object
                 title: FollowProgress
@@ -2535,31 +3050,41 @@ paths:
                 properties:
                   phase:
                     type: string
-                    description: following, sealed or live
+                    description: >-
+                      `following` while the cluster copies etcd, `sealed` during a cut-over, and `live` when it accepts
+                      writes
                   attempt:
                     type: string
                     description: The number of cut-overs that have begun
                   final_revision:
                     type: string
-                    description: The last revision of the fenced etcd, or 0
+                    description: The last revision of the fenced etcd, or 0 until this attempt has copied it
                   disarmed:
                     type: boolean
+                    description: Whether the fence that stops writes to etcd was found removed during this attempt
                   holds_leases:
                     type: boolean
+                    description: >-
+                      Whether the cluster is live, but keeps the copied leases from expiring because etcd may still renew
+                      them
                   revision:
                     type: string
+                    description: The store's revision
                   lag_millis:
                     type: string
+                    description: How far the copy lags behind etcd, according to the last report of `paxoskv follow run`
                   report_age_millis:
                     type: string
-                    description: The time since a follower has reported, or -1
+                    description: The time since that report, or -1 if there is none
                   compared_revision:
                     type: string
+                    description: The revision at which both stores were found equal, or 0 if there is none
                   failure:
                     type: string
-                    description: Why the copy is unusable, or empty
+                    description: Why the copy is unusable. It is empty if the copy is usable.
                   obstacles:
                     type: array
+                    description: What prevents a cut-over
                     items:
                       type: string
         '503':
@@ -2571,8 +3096,10 @@ paths:
       tags:
         - Admin
       operationId: getHash
-      summary: Show a hash over all data of a revision
-      description: Nodes with the same data have the same hash. Reads the whole store.
+      summary: Compute a hash of all keys and values
+      description: >-
+        The request reads the whole store, by default at the current revision. Nodes of the same version return the same
+        hash for the same revision.
       parameters:
         - $ref: '#/components/parameters/Revision'
         - $ref: '#/components/parameters/Consistency'
@@ -2581,6 +3108,11 @@ paths:
           description: The hash
           content:
             application/json:
+              example:
+                hash: '0d83de67a3c9775b'
+                revision: '16'
+                compact_revision: '0'
+                member_id: '0ed37ac313340764'
               schema:
                 type: object
                 title: StoreHash
@@ -2592,13 +3124,16 @@ paths:
                 properties:
                   hash:
                     type: string
+                    description: The hash, as 16 hexadecimal digits
                   revision:
                     type: string
+                    description: The revision that was hashed
                   compact_revision:
                     type: string
+                    description: The history before this revision has been compacted.
                   member_id:
                     type: string
-                    description: The member that calculated the hash
+                    description: The id of the member that computed the hash
         '400':
           $ref: '#/components/responses/BadRequest'
         '410':
@@ -2613,25 +3148,48 @@ paths:
         - Admin
       operationId: getLogPage
       summary: Read a page of the applied log
-      description: For programs that copy the log. Needs the role `root`.
+      description: |-
+        Returns log entries that this node has applied, for programs that copy the log. It needs the role `root`, because
+        the log also contains deleted values. The audit log records a reader at most once a minute.
+
+        The response is binary and big-endian:
+
+        | bytes | content |
+        |---|---|
+        | 1 | the format, which is 1 |
+        | 8 | the cluster id |
+        | 8 | the oldest log index that the node has |
+        | 8 | the last log index that the node has applied |
+        | 8 | a time in milliseconds since 1970, or 0 for a stale read |
+        | 8 | the log index of the first entry |
+        | 4 | the number of entries |
+        | for each entry | its length in 4 bytes, and the entry in the format of the journal (see src-docs/internals/storage.md) |
+        | 4 | the number of hashes |
+        | 16 for each hash | a log index, and the node's chain hash after that entry (see src-docs/internals/state-machine.md) |
+
+        The node has applied every write that was acknowledged before the time in the page.
       parameters:
         - name: from
           in: query
-          description: The first log index; without it, the page has no entries
+          description: The log index of the first entry. Without it, the page has no entries.
           schema:
             type: integer
             format: int64
             minimum: 1
         - name: max_bytes
           in: query
-          description: The size of the entries; at most 4 MiB are sent, and at least one entry
+          description: >-
+            The maximum size of the entries. The default and the upper limit are 4 MiB. The first entry is included even
+            if it is larger.
           schema:
             type: integer
             format: int64
             minimum: 1
         - name: keep
           in: query
-          description: Asks the node to keep its log from this index on
+          description: >-
+            Ask the node to keep its log from this index on. The node does so within limits of size and time, and only
+            until it restarts. See src-docs/operations/archive.md.
           schema:
             type: integer
             format: int64
@@ -2639,7 +3197,9 @@ paths:
         - $ref: '#/components/parameters/Consistency'
       responses:
         '200':
-          description: The page. It has no entries if the node no longer has the first one, or not yet
+          description: >-
+            The page. It has no entries if the node does not have the entry `from` yet, or not any more. In the second
+            case, the oldest log index in the page is above `from`.
           content:
             application/octet-stream:
               schema:
@@ -2660,18 +3220,20 @@ paths:
       tags:
         - Admin
       operationId: reportArchiverError
-      summary: Tell this node that its archiver fails
-      description: An archiver repeats the request while the error lasts. Needs the role `root`.
+      summary: Report an error of the archiver to this node
+      description: >-
+        An archiver repeats this request while its error lasts. The request concerns only this node, and needs the role
+        `root`.
       parameters:
         - name: error
           in: query
           required: true
-          description: What fails; the node keeps 500 characters
+          description: The text of the error. The node keeps 500 characters.
           schema:
             type: string
       responses:
         '204':
-          description: Recorded
+          description: The node has recorded the error.
         '400':
           $ref: '#/components/responses/BadRequest'
         '403':
@@ -2685,10 +3247,12 @@ paths:
         - Admin
       operationId: retireArchiver
       summary: Make this node forget its archiver
-      description: Send it to each member to end the alarm about a stopped archiver. Needs the role `root`.
+      description: >-
+        After you have stopped an archiver for good, send this request to each member to end the alarm about it. It needs
+        the role `root`.
       responses:
         '204':
-          description: Forgotten
+          description: The node has forgotten the archiver.
         '400':
           $ref: '#/components/responses/BadRequest'
         '403':
@@ -2703,10 +3267,21 @@ paths:
         - Admin
       operationId: getSnapshot
       summary: Download a snapshot of the whole store
-      description: >-
-        The response has the format of snapshot files. `paxoskv snapshot save` verifies it while it arrives. The query
-        `max_format=2` allows format 2, which is faster for a large store. With `rescue=true`, a node whose files
-        are missing sends its last state.
+      description: |-
+        Streams a snapshot file that contains every write that was acknowledged before the request. The route needs a
+        quorum. The response has the headers `X-KV-Revision` and `Content-Disposition`, but no `Content-Length`. A node
+        sends two snapshots at once, and further requests wait.
+
+        If an error occurs during the download, the node breaks the connection. Therefore check the file with
+        `paxoskv snapshot status`, or download it with `paxoskv snapshot save`, which verifies it while it arrives. See
+        src-docs/operations/backup-and-restore.md.
+
+        The route accepts two query parameters:
+
+        - `max_format=2` allows format 2, which is faster for a large store. The default is format 1, which every version
+          can read.
+        - With `rescue=true`, a node whose files are missing sends its last state, and needs no quorum. See
+          src-docs/operations/node-is-out.md.
       x-described-parameters: [max_format, rescue]
       responses:
         '200':
@@ -2728,23 +3303,30 @@ paths:
         - Probes
       operationId: health
       summary: Check whether the node serves linearizable requests
-      description: The query `serializable=true` ignores a missing leader, and `exclude=NOSPACE` ignores that alarm.
+      description: >-
+        With the query parameter `serializable=true`, the check ignores a missing leader. With `exclude=NOSPACE`, it
+        ignores that alarm.
       x-described-parameters: [serializable, exclude]
       responses:
         '200':
-          description: 'Yes'
+          description: The node is healthy.
           content:
             application/json:
+              example:
+                health: 'true'
+                reason: ''
               schema:
                 type: object
                 title: EtcdHealth
                 properties:
                   health:
                     type: string
+                    description: '`true` or `false`'
                   reason:
                     type: string
+                    description: Why the node is not healthy
         '503':
-          description: No; the response has the reason
+          description: The node is not healthy.
           content:
             application/json:
               schema:
@@ -2752,8 +3334,10 @@ paths:
                 properties:
                   health:
                     type: string
+                    description: '`false`'
                   reason:
                     type: string
+                    description: Why the node is not healthy
   /version:
     get:
       tags:
@@ -2771,25 +3355,29 @@ paths:
                 properties:
                   etcdserver:
                     type: string
+                    description: The etcd version that this node reports
                   etcdcluster:
                     type: string
+                    description: The etcd version that it reports for the cluster
                   storage:
                     type: string
+                    description: The etcd version that it reports for its storage
   /livez:
     get:
       tags:
         - Probes
       operationId: live
-      summary: Check whether the process should keep running; needs no quorum
+      summary: Check whether the process should keep running
+      description: The check needs no quorum.
       responses:
         '200':
-          description: 'Yes'
+          description: The node is live.
           content:
             text/plain:
               schema:
                 type: string
         '503':
-          description: No; the response has the reason
+          description: The node is not live. The body has the reason.
           content:
             text/plain:
               schema:
@@ -2800,17 +3388,17 @@ paths:
         - Probes
       operationId: ready
       summary: Check whether the node serves linearizable requests
-      description: The query `exclude=linearizable_read` ignores a missing leader.
+      description: With the query parameter `exclude=linearizable_read`, the check ignores a missing leader.
       x-described-parameters: [exclude]
       responses:
         '200':
-          description: 'Yes'
+          description: The node is ready.
           content:
             text/plain:
               schema:
                 type: string
         '503':
-          description: No; the response has the reason
+          description: The node is not ready. The body has the reason.
           content:
             text/plain:
               schema:
@@ -2823,7 +3411,7 @@ components:
     token:
       type: http
       scheme: bearer
-      description: A token of `/api/v1/auth/login`
+      description: A token from `POST /api/v1/auth/login`
   parameters:
     AuthName:
       name: name
@@ -2843,26 +3431,26 @@ components:
       name: id
       in: path
       required: true
-      description: 16 hexadecimal digits
+      description: The id of the lease
       schema:
         type: string
     Key:
       name: key
       in: path
       required: true
-      description: The rest of the path, slashes included, percent-decoded once
+      description: The key, which is the rest of the path including slashes. The node percent-decodes it once.
       schema:
         type: string
     KeyBase64:
       name: key_base64
       in: query
-      description: The key in base64, instead of a key in the path, which then ends with `/kv/`
+      description: The key in base64. Use it instead of a key in the path, as in `/api/v1/kv?key_base64=YQ==`.
       schema:
         type: string
     Revision:
       name: revision
       in: query
-      description: Read the store at this revision
+      description: Read the store as it was at this revision.
       schema:
         type: integer
         format: int64
@@ -2870,15 +3458,17 @@ components:
     At:
       name: at
       in: query
-      description: A revision, a time in RFC 3339, or a distance from now such as `-5m`
+      description: >-
+        A revision (`42`), a time in RFC 3339 (write `+` as `%2B`), or a distance from now by the node's clock (`-1h30m`)
       schema:
         type: string
     Consistency:
       name: consistency
       in: query
-      description: |
-        `linearizable` returns all writes that were acknowledged before the request. `stale` returns the state of this
-        node, which may lag behind, and needs no quorum
+      description: >-
+        A `linearizable` read includes every write that was acknowledged before the request. A `stale` read needs no
+        quorum, and shows what this node has applied, which can be outdated. With a `revision`, a stale read first waits
+        until the node has caught up to it.
       schema:
         type: string
         enum:
@@ -2895,21 +3485,20 @@ components:
       name: name
       in: path
       required: true
-      description: Up to 63 lowercase letters, digits and hyphens
+      description: The name of the class, of up to 63 lowercase letters, digits and hyphens
       schema:
         type: string
     QuotaPrefix:
       name: prefix
       in: query
       required: true
-      description: The prefix of the keys; empty for all keys
+      description: The prefix of the keys. An empty prefix means all keys.
       schema:
         type: string
     Confirmed:
       name: confirmed
       in: query
-      description: |
-        Confirm with a quorum that the configuration is no older than this request. Without a quorum the request fails.
+      description: Have a quorum confirm that the configuration is current. Without a quorum, the request then fails.
       schema:
         type: boolean
         default: false
@@ -2917,28 +3506,28 @@ components:
       name: id
       in: path
       required: true
-      description: The member's id, 16 hexadecimal digits
+      description: The id of the member
       schema:
         type: string
     ExpectedEpoch:
       name: expected_epoch
       in: query
       required: true
-      description: |
-        The epoch of the configuration to change: `config_epoch` of `/api/v1/cluster`. The change is rejected with 409
-        `epoch_mismatch` if there is a newer configuration
+      description: >-
+        The `config_epoch` from `GET /api/v1/cluster` on which your change is based. If the configuration has changed
+        since, the response is 409 `epoch_mismatch`.
       schema:
         type: string
     Start:
       name: start
       in: query
-      description: The first key
+      description: Only keys from this one on
       schema:
         type: string
     End:
       name: end
       in: query
-      description: The end of the range, exclusive
+      description: Only keys before this one
       schema:
         type: string
   responses:
@@ -2955,13 +3544,17 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     Conflict:
-      description: It exists already, or something else has to be done first
+      description: >-
+        The request conflicts with the current state. For example, the name exists already, or another step must come
+        first.
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     TextBadRequest:
-      description: The request is invalid
+      description: >-
+        The key or the token is missing or malformed, and nothing was done. The text starts with `key is required`,
+        `bad percent-encoding`, `token is required` or `token must be a 64-bit integer`.
       content:
         text/plain:
           schema:
@@ -2973,25 +3566,25 @@ components:
           schema:
             type: string
     TextTooLarge:
-      description: The value is too large
+      description: The key or the value is too large, and nothing was done. The text has the limit.
       content:
         text/plain:
           schema:
             type: string
     TextUnavailable:
-      description: Not executed; retry
+      description: The node has no leader, is overloaded, or does not serve. Nothing was done, so you can retry.
       content:
         text/plain:
           schema:
             type: string
     TextUnknown:
-      description: Timed out; the outcome of a write is unknown
+      description: The request timed out. The outcome of a write is unknown.
       content:
         text/plain:
           schema:
             type: string
     TextNoSpace:
-      description: Not executed; the store is full
+      description: The store is full, and nothing was done.
       content:
         text/plain:
           schema:
@@ -3003,7 +3596,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     NotFound:
-      description: The key does not exist
+      description: The key, lease, lock, user, role, quota or class does not exist.
       content:
         application/problem+json:
           schema:
@@ -3015,25 +3608,25 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     ChangeRejected:
-      description: Rejected; `code` is the reason, and `detail` says what to do
+      description: The node has rejected a change of the cluster. `code` is the reason, and `detail` says what to do.
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     Gone:
-      description: The revision was compacted
+      description: The revision has been compacted.
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     PreconditionFailed:
-      description: The key has another version; the response has its ETag
+      description: The condition in `If-Match` or `If-None-Match` does not hold. The response has the current `ETag`.
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     TooLarge:
-      description: The value is too large
+      description: The key, the value or the whole request is too large.
       content:
         application/problem+json:
           schema:
@@ -3045,25 +3638,27 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     Overloaded:
-      description: Not executed; the node is overloaded. See Retry-After
+      description: The node is overloaded, and nothing was done. Retry after the time in the header `Retry-After`.
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     Unavailable:
-      description: Not executed; there is no leader or no quorum. See Retry-After
+      description: >-
+        The node cannot serve the request, usually because it has no leader or no quorum. Retry after the time in the
+        header `Retry-After`, or use another node.
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     Unknown:
-      description: Timed out; see `outcome`
+      description: The request timed out. `outcome` says whether it may have taken effect.
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     NoSpace:
-      description: Not executed; the store is full
+      description: The store is full or a quota is reached, and nothing was done.
       content:
         application/problem+json:
           schema:
@@ -3099,7 +3694,7 @@ components:
       properties:
         id:
           type: string
-          description: 16 hexadecimal digits
+          description: The id of the lease or session
         ttl:
           type: string
           description: Seconds until the lease expires without a renewal
@@ -3122,21 +3717,22 @@ components:
       properties:
         id:
           type: string
-          description: 16 hexadecimal digits
+          description: The id of the lease
         ttl:
           type: string
-          description: Seconds until the lease expires after a renewal
+          description: The TTL in seconds, which each renewal starts again
         remaining:
           type: string
           description: Seconds until the lease expires without a renewal
         keys:
           type: array
-          description: The keys that the lease deletes at its end
+          description: The attached keys, which are deleted when the lease ends
           items:
             type: object
             properties:
               key:
                 type: string
+                description: The key
               key_base64:
                 type: string
         revision:
@@ -3155,9 +3751,10 @@ components:
           type: string
         lease:
           type: string
+          description: The id of the lease that owns the lock
         revision:
           type: string
-          description: A fencing token, which grows with each owner
+          description: The fencing token, which is higher for each new owner
     LockOwner:
       type: object
       required:
@@ -3166,18 +3763,20 @@ components:
       properties:
         key:
           type: string
+          description: The key that exists while the lease owns the lock
         key_base64:
           type: string
         value:
           type: string
-          description: Describes the owner
+          description: The description that the owner has given
         value_base64:
           type: string
         lease:
           type: string
+          description: The id of the lease that owns the lock
         revision:
           type: string
-          description: A fencing token, which grows with each owner
+          description: The fencing token, which is higher for each new owner
     AuthStatus:
       type: object
       required:
@@ -3197,7 +3796,7 @@ components:
       properties:
         revision:
           type: string
-          description: The current revision, which the change does not raise
+          description: The store's revision, which a change of a class does not raise
     RequestClassList:
       type: object
       required:
@@ -3205,30 +3804,31 @@ components:
       properties:
         classes:
           type: array
+          description: The classes
           items:
             $ref: '#/components/schemas/RequestClass'
     RequestClass:
       type: object
-      description: Needs at least one user, role or prefix
+      description: A class of requests. It needs at least one entry in `users`, `roles` or `prefixes`.
       properties:
         name:
           type: string
-          description: Optional in a request
+          description: The name of the class. It is optional in a request.
         users:
           type: array
           items:
             type: string
-          description: Without users and roles, the class matches every client
+          description: The users that the class matches. Without users and roles, it matches every client.
         roles:
           type: array
           items:
             type: string
-          description: Matches the users that have one of them
+          description: The class matches the users that have one of these roles.
         prefixes:
           type: array
           items:
             type: string
-          description: Without prefixes, the class matches every key
+          description: The key prefixes that the class matches. Without prefixes, it matches every key.
         prefixes_base64:
           type: array
           items:
@@ -3236,13 +3836,14 @@ components:
           description: The prefixes that are not UTF-8
         weight:
           type: integer
-          description: The share under overload, from 1 to 1000. The default is 10
+          description: >-
+            The relative share of the node that the class gets under overload, from 1 to 1000. The default is 10.
         max_requests_per_second:
           type: string
-          description: The limit on each node; 0 for none
+          description: The limit for requests on each node, or 0 for no limit
         max_bytes_per_second:
           type: string
-          description: The limit on each node; 0 for none
+          description: The limit for bytes on each node, or 0 for no limit
     QuotaChange:
       type: object
       required:
@@ -3258,10 +3859,12 @@ components:
       properties:
         quotas:
           type: array
+          description: The quotas
           items:
             $ref: '#/components/schemas/Quota'
     Quota:
       type: object
+      description: The limits and the usage of a prefix
       required:
         - max_keys
         - max_bytes
@@ -3271,25 +3874,25 @@ components:
       properties:
         prefix:
           type: string
-          description: Missing if it is not UTF-8
+          description: The prefix of the keys
         prefix_base64:
           type: string
           description: Only if the prefix is not UTF-8
         max_keys:
           type: string
-          description: The maximum number of keys; 0 for no limit
+          description: The maximum number of keys, or 0 for no limit
         max_bytes:
           type: string
-          description: The maximum size of the keys and their current values; 0 for no limit
+          description: The maximum size of the keys and their current values, or 0 for no limit
         keys:
           type: string
-          description: The number of keys
+          description: The current number of keys
         bytes:
           type: string
-          description: The size of the keys and their current values
+          description: The current size of the keys and their values
         in_force:
           type: boolean
-          description: Whether all keys were counted. Until then, the quota limits nothing
+          description: Whether the quota applies yet. It applies once all existing keys have been counted.
     AuthChange:
       type: object
       required:
@@ -3306,9 +3909,10 @@ components:
       properties:
         token:
           type: string
+          description: 'The token for the header `Authorization: Bearer TOKEN`'
         expires_in:
           type: string
-          description: Seconds until the token expires, unless it is used
+          description: The seconds after which the token expires if it is not used
     UserList:
       type: object
       required:
@@ -3328,6 +3932,7 @@ components:
       properties:
         name:
           type: string
+          description: The name of the user
         has_password:
           type: boolean
           description: Whether the user can log in with a password
@@ -3354,8 +3959,10 @@ components:
       properties:
         name:
           type: string
+          description: The name of the role
         permissions:
           type: array
+          description: Each permission is for one `key`, or for the keys from `start` to `end`.
           items:
             type: object
             description: A permission for one key, or for the keys from start to end
@@ -3364,24 +3971,29 @@ components:
             properties:
               access:
                 type: string
+                description: What the role may do with the keys
                 enum:
                   - read
                   - write
                   - readwrite
               key:
                 type: string
+                description: The key
               key_base64:
                 type: string
               start:
                 type: string
+                description: The first key of the range
               start_base64:
                 type: string
               end:
                 type: string
+                description: The end of the range, exclusive
               end_base64:
                 type: string
     Entry:
       type: object
+      description: A key with its value and revisions
       required:
         - create_revision
         - mod_revision
@@ -3389,23 +4001,29 @@ components:
       properties:
         key:
           type: string
+          description: The key
         key_base64:
           type: string
         value:
           type: string
+          description: The value
         value_base64:
           type: string
         create_revision:
           type: string
+          description: The revision that created the key
         mod_revision:
           type: string
+          description: The revision of the key's last write
         version:
           type: string
+          description: The number of writes since the key was created
         lease:
           type: string
+          description: The id of the key's lease, if it has one
         size:
           type: integer
-          description: The size of the value; only in a list with `delimiter`
+          description: The size of the value in bytes. Only a list with `delimiter` has it.
     Page:
       type: object
       required:
@@ -3413,21 +4031,22 @@ components:
       properties:
         revision:
           type: string
-          description: The revision of all pages
+          description: The revision that the page shows
         items:
           type: array
+          description: The keys, in ascending order of their bytes
           items:
             $ref: '#/components/schemas/Entry'
         cursor:
           type: string
-          description: For the next page; missing on the last page
+          description: Send it to get the next page. It is missing on the last page.
         count:
           type: integer
           format: int64
-          description: Only with count_only or delimiter
+          description: The number of keys. Only a list with `count_only` or `delimiter` has it.
         folders:
           type: array
-          description: Only with delimiter
+          description: The folders directly below the prefix. Only a list with `delimiter` has them.
           items:
             $ref: '#/components/schemas/Folder'
     Transaction:
@@ -3436,7 +4055,9 @@ components:
       properties:
         compare:
           type: array
-          description: The conditions; without any, `success` runs
+          description: >-
+            The conditions. Each has a `key` and exactly one of `version`, `create_revision`, `mod_revision`, `lease` and
+            `value`. Without conditions, `success` runs.
           items:
             type: object
             description: A key and exactly one field to compare with
@@ -3444,10 +4065,12 @@ components:
             properties:
               key:
                 type: string
+                description: The key to examine
               key_base64:
                 type: string
               operator:
                 type: string
+                description: The comparison, with the key's field on the left and your operand on the right
                 enum:
                   - '='
                   - '!='
@@ -3456,96 +4079,113 @@ components:
                 default: '='
               version:
                 type: string
-                description: 0 for a key that does not exist; so are the revisions and the lease
+                description: Compare the number of writes since the key was created. It is 0 if the key does not exist.
               create_revision:
                 type: string
+                description: Compare the revision that created the key. It is 0 if the key does not exist.
               mod_revision:
                 type: string
+                description: Compare the revision of the key's last write. It is 0 if the key does not exist.
               lease:
                 type: string
-                description: Hexadecimal digits
+                description: Compare the id of the key's lease, in hexadecimal. It is 0 if the key does not exist.
               value:
                 type: string
-                description: Never holds for a key that does not exist
+                description: Compare the value. This condition never holds if the key does not exist.
               value_base64:
                 type: string
         success:
           type: array
+          description: The operations that run if all conditions hold
           items:
             $ref: '#/components/schemas/Operation'
         failure:
           type: array
+          description: The operations that run otherwise
           items:
             $ref: '#/components/schemas/Operation'
     Operation:
       type: object
-      description: Exactly one of put, delete and get
+      description: One step of a transaction. It has exactly one of `put`, `delete` and `get`.
       additionalProperties: false
       properties:
         put:
           type: object
+          description: Write a key.
           additionalProperties: false
           properties:
             key:
               type: string
+              description: The key
             key_base64:
               type: string
             value:
               type: string
+              description: The value
             value_base64:
               type: string
             lease:
               type: string
-              description: Hexadecimal digits
+              description: The id of a lease to attach the key to, in hexadecimal
         delete:
           type: object
-          description: A key, a prefix, or start and end
+          description: Delete keys. Give `key`, or `prefix`, or `start` and `end`.
           additionalProperties: false
           properties:
             key:
               type: string
+              description: One key
             key_base64:
               type: string
             prefix:
               type: string
+              description: All keys with this prefix
             prefix_base64:
               type: string
             start:
               type: string
+              description: The first key of the range
             start_base64:
               type: string
             end:
               type: string
+              description: The end of the range, exclusive
             end_base64:
               type: string
         get:
           type: object
-          description: A key, a prefix, or start and end
+          description: Read keys. Give `key`, or `prefix`, or `start` and `end`.
           additionalProperties: false
           properties:
             key:
               type: string
+              description: One key
             key_base64:
               type: string
             prefix:
               type: string
+              description: All keys with this prefix
             prefix_base64:
               type: string
             start:
               type: string
+              description: The first key of the range
             start_base64:
               type: string
             end:
               type: string
+              description: The end of the range, exclusive
             end_base64:
               type: string
             limit:
               type: integer
+              description: The maximum number of keys
               minimum: 1
               maximum: 10000
               default: 1000
             keys_only:
               type: boolean
+              description: Omit the values.
               default: false
     TransactionResult:
       type: object
@@ -3562,7 +4202,7 @@ components:
           description: The store's revision after the transaction
         results:
           type: array
-          description: One for each operation that ran
+          description: One result for each operation that ran
           items:
             $ref: '#/components/schemas/OperationResult'
     OperationResult:
@@ -3570,19 +4210,19 @@ components:
       properties:
         mod_revision:
           type: string
-          description: Of a put
+          description: For a `put`, the revision of the write
         deleted:
           type: integer
           format: int64
-          description: The number of keys that a delete removed
+          description: For a `delete`, the number of deleted keys
         items:
           type: array
-          description: The keys of a get
+          description: For a `get`, the keys that it found
           items:
             $ref: '#/components/schemas/Entry'
         more:
           type: boolean
-          description: Whether a get found more keys than its limit
+          description: For a `get`, whether it omitted keys beyond its limit
     Diff:
       type: object
       required:
@@ -3592,15 +4232,18 @@ components:
       properties:
         from_revision:
           type: string
-          description: The older revision of all pages
+          description: The older revision, which is the same on all pages
         revision:
           type: string
-          description: The newer revision of all pages
+          description: The newer revision, which is the same on all pages
         atomic:
           type: boolean
-          description: On the last page, whether a revert of all pages is one transaction
+          description: Whether a revert of all pages is one transaction. Only the last page has it.
         items:
           type: array
+          description: >-
+            The differences. `before` is the state of a key at the older point, and `after` at the newer one. Each is
+            missing if the key does not exist there.
           items:
             type: object
             title: Difference
@@ -3610,15 +4253,19 @@ components:
             properties:
               change:
                 type: string
+                description: What happened to the key
                 enum:
                   - created
                   - changed
                   - deleted
               action:
                 type: string
-                description: "What a revert would do: `restore`, `reset`, `delete`, `skip` for a lease, or `keep` for a later change"
+                description: >-
+                  What a revert would do: `restore` a deleted key, `reset` a changed key, `delete` a created key, `skip` a
+                  key because it had or has a lease, or `keep` a key because a revision after `undo` has changed it
               key:
                 type: string
+                description: The key
               key_base64:
                 type: string
               before:
@@ -3627,9 +4274,10 @@ components:
                 $ref: '#/components/schemas/KeyState'
         cursor:
           type: string
-          description: Missing on the last page
+          description: Send it to get the next page. It is missing on the last page.
     KeyState:
       type: object
+      description: The state of a key at one point
       required:
         - create_revision
         - mod_revision
@@ -3637,16 +4285,21 @@ components:
       properties:
         value:
           type: string
+          description: The value
         value_base64:
           type: string
         create_revision:
           type: string
+          description: The revision that created the key
         mod_revision:
           type: string
+          description: The revision of the key's last write
         version:
           type: string
+          description: The number of writes since the key was created
         lease:
           type: string
+          description: The id of the key's lease, if it has one
     RevertedPart:
       type: object
       required:
@@ -3657,13 +4310,14 @@ components:
         reverted:
           type: integer
           format: int64
-          description: The number of keys that have their old state now
+          description: The number of keys that this request has put back into their old state
         skipped:
           type: integer
           format: int64
-          description: The number of keys that were skipped for their lease
+          description: The number of keys that it has skipped because they had or have a lease
         left:
           type: array
+          description: The keys that it could not revert
           items:
             type: object
             title: KeyLeftAlone
@@ -3672,16 +4326,20 @@ components:
             properties:
               key:
                 type: string
+                description: The key
               key_base64:
                 type: string
               reason:
                 type: string
+                description: >-
+                  `changed` if the key changed after `plan_revision` or `undo`, or `too_large` if it is too large for a
+                  conditional write
                 enum:
                   - changed
                   - too_large
         cursor:
           type: string
-          description: Missing after the last part
+          description: Send it to execute the next part. It is missing after the last part.
     History:
       type: object
       properties:
@@ -3690,9 +4348,10 @@ components:
           description: The store's revision
         compact_revision:
           type: string
-          description: Older revisions were compacted
+          description: The versions before this revision have been compacted.
         items:
           type: array
+          description: The versions, newest first
           items:
             type: object
             required:
@@ -3703,29 +4362,37 @@ components:
                 description: The revision that wrote this version, or deleted the key
               time:
                 type: string
-                description: The second of that revision, in RFC 3339; missing if it is unknown
+                description: The time of the revision, to the second and in RFC 3339. It is missing if it is unknown.
               user:
                 type: string
-                description: Who made the revision; missing if that is unknown, or if the client may not see this user
+                description: >-
+                  The user who made the revision. It is missing if the author is unknown, or if the client may not see
+                  this user.
               lease_expired:
                 type: boolean
-                description: True if the revision is known to be the expiry of a lease; else missing
+                description: >-
+                  `true` if the expiry of a lease is known to have made the revision, which then has no `user`. Otherwise
+                  it is missing.
               deleted:
                 type: boolean
-                description: The key was deleted; there are no further fields then
+                description: '`true` if this revision deleted the key. The item then has no value.'
               value:
                 type: string
+                description: The value
               value_base64:
                 type: string
               create_revision:
                 type: string
+                description: The revision that created the key
               version:
                 type: string
+                description: The number of writes since the key was created
               lease:
                 type: string
+                description: The id of the key's lease, if it has one
         cursor:
           type: string
-          description: For the page with older versions; missing on the last page
+          description: Send it to get the older versions. It is missing on the last page.
     Member:
       type: object
       required:
@@ -3738,39 +4405,46 @@ components:
       properties:
         member_id:
           type: string
-          description: 16 hexadecimal digits
+          description: The id of the member
         name:
           type: string
+          description: The name of the member
         role:
           type: string
+          description: Whether the member votes
           enum:
             - voter
             - learner
         peer_address:
           type: string
+          description: The address for other members, as `host:port`
         http_address:
           type: string
+          description: The address for REST clients, as `host:port`
         grpc_address:
           type: string
+          description: The address for gRPC clients, as `host:port`
         progress:
           type: object
-          description: The progress of the member; only reported by the leader
+          description: The replication progress of the member. Only the leader reports it.
           properties:
             connected:
               type: boolean
-              description: Whether the leader receives messages from the member
+              description: Whether the leader has heard from the member recently
             heard:
               type: boolean
               deprecated: true
               description: An alias of `connected`
             commit_index:
               type: string
+              description: The last log index that the member knows to be committed
             chosen_slot:
               type: string
               deprecated: true
               description: An alias of `commit_index`
             durable_index:
               type: string
+              description: The last log index that the member has recorded on its disk as committed
             durable_slot:
               type: string
               deprecated: true
@@ -3780,6 +4454,7 @@ components:
               description: The commit index of the leader minus the commit index of the member
             protocol_version:
               type: integer
+              description: The member's version of the protocol between members
     Changed:
       type: object
       required:
@@ -3788,7 +4463,7 @@ components:
       properties:
         config_epoch:
           type: string
-          description: The current epoch of the cluster's configuration
+          description: The number of the current configuration
         log_index:
           type: string
           description: The log index of that configuration
@@ -3798,6 +4473,7 @@ components:
           description: An alias of `log_index`
     Placement:
       type: object
+      description: Where a member runs, and its priority as a leader
       required:
         - zone
         - host
@@ -3805,12 +4481,13 @@ components:
       properties:
         zone:
           type: string
-          description: Empty if it is not set
+          description: The zone. It is empty if it is not set.
         host:
           type: string
-          description: Empty if it is not set
+          description: The host. It is empty if it is not set.
         leader_priority:
           type: integer
+          description: The cluster prefers a voter with a higher priority as its leader.
     AdminStatus:
       type: object
       properties:
@@ -3818,34 +4495,44 @@ components:
           $ref: '#/components/schemas/Placement'
         state:
           type: string
-          description: As in `/api/v1/cluster`
+          description: The state of this node, as in `GET /api/v1/cluster`
         detail:
           type: string
-          description: What the node is waiting for, or why it stopped
+          description: >-
+            What the node is waiting for, or why it stopped. The text can change between releases, so programs should read
+            `detail_code`.
         member_id:
           type: string
-          description: 16 hexadecimal digits
+          description: The id of this node
         name:
           type: string
+          description: The name of this node
         cluster_id:
           type:
             - string
             - 'null'
-          description: 16 hexadecimal digits; null before the node has a cluster
+          description: The id of the cluster, or `null` before the node has one
         role:
           type: string
+          description: The role of this node, as in `GET /api/v1/cluster`
         excluded:
           type: string
-          description: Why the node is out, such as `rolled_back`; missing if it is not
+          description: >-
+            Why the node is excluded (has fenced itself), such as `rolled_back`. It is missing if the node is not
+            excluded. For the causes, see src-docs/operations/node-is-out.md.
         detail_code:
           type: string
-          description: A stable name for `detail`, such as `volume_full` or `receiving_snapshot`; missing if it has none
+          description: >-
+            `volume_full` while the node cannot write its log, and `receiving_snapshot` while it needs the state of
+            another member. Otherwise it is missing.
         snapshot_received_bytes:
           type: string
-          description: With `receiving_snapshot`, the most bytes that an attempt has received
+          description: >-
+            With `receiving_snapshot`, the most bytes that any attempt has received. The transfer makes progress as long
+            as this field or the next one grows.
         snapshot_installed_bytes:
           type: string
-          description: With `receiving_snapshot`, the most bytes that an attempt has installed
+          description: With `receiving_snapshot`, the most bytes that any attempt has installed
         membership:
           type: string
           description: This node's membership in the newest configuration that it knows
@@ -3856,60 +4543,75 @@ components:
             - none
         ready:
           type: boolean
+          description: Whether the node serves linearizable requests
         peer_address:
           type: string
-          description: The node's address for peers; without a host if none is configured
+          description: >-
+            The address for other members. Each of the three addresses lacks the host if the node does not know it.
         http_address:
           type: string
+          description: The address for REST clients, as `host:port`
         grpc_address:
           type: string
+          description: The address for gRPC clients, as `host:port`
         commit_index:
           type: string
+          description: The last log index that the node knows to be committed
         chosen_slot:
           type: string
           deprecated: true
           description: An alias of `commit_index`
         applied_index:
           type: string
+          description: The last log index that the node has applied
         applied_slot:
           type: string
           deprecated: true
           description: An alias of `applied_index`
         revision:
           type: string
+          description: The revision of the store on this node
         config_epoch:
           type: string
+          description: The number of the newest configuration
         config_committed:
           type: boolean
+          description: Whether the newest configuration applies and is replicated, so that the next change can start
         settled:
           type: boolean
           deprecated: true
           description: An alias of `config_committed`
         feature_level:
           type: integer
+          description: The feature level, which is the version of the log format that all members support
         members:
           type: array
+          description: The members of the newest configuration
           items:
             $ref: '#/components/schemas/Member'
         removed:
           type: array
+          description: The ids of removed members, which are never used again
           items:
             type: string
         version:
           type: string
+          description: The PaxosKV version of this node
     Cluster:
       type: object
       properties:
         cluster_id:
           type: string
-          description: 16 hexadecimal digits; empty before the cluster is formed
+          description: The id of the cluster. It is empty before the cluster is formed.
         member_id:
           type: string
-          description: 16 hexadecimal digits
+          description: The id of this node
         name:
           type: string
+          description: The name of this node
         role:
           type: string
+          description: The role of this node in elections. It is `unformed` while the node has no cluster.
           enum:
             - leader
             - follower
@@ -3917,49 +4619,57 @@ components:
             - unformed
         leader:
           type: object
-          description: Missing if unknown
+          description: The leader. It is missing if the node knows none.
           properties:
             member_id:
               type: string
+              description: The id of the member
             name:
               type: string
+              description: The name of the member
         ballot:
           type: object
-          description: The ballot that this node has promised
+          description: The ballot (the election attempt) that this node has promised to follow
           properties:
             round:
               type: string
+              description: The number of the ballot
             member_id:
               type: string
+              description: The id of the member that started the ballot
         commit_index:
           type: string
+          description: The last log index that the node knows to be committed
         chosen_slot:
           type: string
           deprecated: true
           description: An alias of `commit_index`
         applied_index:
           type: string
+          description: The last log index that the node has applied
         applied_slot:
           type: string
           deprecated: true
           description: An alias of `applied_index`
         revision:
           type: string
+          description: The revision of the store on this node
         config_epoch:
           type: string
-          description: The number of the newest configuration; '0' if there is none
+          description: The number of the newest configuration, from 1, or 0 if there is none
         config_committed:
           type: boolean
-          description: Whether the newest configuration is in force, so that the next change can start
+          description: Whether the newest configuration applies and is replicated, so that the next change can start
         settled:
           type: boolean
           deprecated: true
           description: An alias of `config_committed`
         feature_level:
           type: integer
-          description: The version of the log format, which all members support
+          description: The feature level, which is the version of the log format that all members support
         members:
           type: array
+          description: The members of the newest configuration
           items:
             $ref: '#/components/schemas/Member'
         removed:
@@ -3977,8 +4687,12 @@ components:
           description: Whether the node is ready, and serves other machines without authentication
         version:
           type: string
+          description: The PaxosKV version of this node
         state:
           type: string
+          description: >-
+            The state of this node. A member that is excluded (has fenced itself) can have the state `serving`, with the
+            cause in `detail`.
           enum:
             - starting
             - unformed
@@ -3992,7 +4706,7 @@ components:
           description: What the node is waiting for, or why it stopped
     Space:
       type: object
-      description: The space for the node's data; byte counts are strings
+      description: The disk space of this node. See src-docs/operations/full-disk.md.
       properties:
         state:
           type: string
@@ -4000,26 +4714,26 @@ components:
             - ok
             - no_space
             - stalled
-          description: |-
-            no_space: the node has no space for more data. stalled: the volume is too full for the log; the node lags until
-            there is space
+          description: >-
+            It is `no_space` if the node has no space for more data, and `stalled` if its volume is too full even for the
+            log. A stalled node lags until there is space.
         free_bytes:
           type: string
-          description: Free space on the volume
+          description: The free space on the volume
         used_bytes:
           type: string
-          description: Size of the data
+          description: The size of the node's data
         quota_bytes:
           type: string
-          description: The limit for used_bytes
+          description: The limit for `used_bytes`
         reserve_bytes:
           type: string
-          description: Reserved for deletes, compaction, checkpoints and restarts
+          description: The space that is reserved for deletes, compaction, checkpoints and restarts
         full_members:
           type: array
           items:
             type: string
-          description: The members that have no space for more data
+          description: The ids of all members that have no space for more data
     Folder:
       type: object
       required:
@@ -4027,12 +4741,13 @@ components:
       properties:
         prefix:
           type: string
+          description: The prefix of the keys in the folder
         prefix_base64:
           type: string
         count:
           type: integer
           format: int64
-          description: The keys in it and below it
+          description: The number of keys in the folder and its subfolders
     SearchPage:
       type: object
       required:
@@ -4042,16 +4757,18 @@ components:
       properties:
         revision:
           type: string
+          description: The revision that the page shows
         examined:
           type: integer
-          description: The keys that this request has looked at
+          description: The number of keys that this request has examined
         items:
           type: array
+          description: The matching keys, without their values
           items:
             $ref: '#/components/schemas/Match'
         cursor:
           type: string
-          description: For the next page; missing when all keys were examined
+          description: Send it to continue the search. It is missing when all keys have been examined.
     Match:
       type: object
       required:
@@ -4062,22 +4779,27 @@ components:
       properties:
         key:
           type: string
+          description: The key
         key_base64:
           type: string
         size:
           type: integer
-          description: The size of the value
+          description: The size of the value in bytes
         create_revision:
           type: string
+          description: The revision that created the key
         mod_revision:
           type: string
+          description: The revision of the key's last write
         version:
           type: string
+          description: The number of writes since the key was created
         lease:
           type: string
+          description: The id of the key's lease, if it has one
         excerpt:
           type: string
-          description: The text around the match, if it is in the value
+          description: The text around the match, if the match is in the value
     Me:
       type: object
       required:
@@ -4089,23 +4811,29 @@ components:
       properties:
         auth_enabled:
           type: boolean
+          description: Whether authentication is enabled
         user:
           type: string
+          description: The name of the client's user, if it has logged in
         roles:
           type: array
+          description: The roles of the user
           items:
             type: string
         administrator:
           type: boolean
+          description: Whether the client has the rights of the role `root`
         cluster_administrator:
           type: boolean
           description: Whether the client may change members, users and quotas
         permissions:
           type: array
+          description: What the client may read and write
           items:
             $ref: '#/components/schemas/OwnPermission'
     OwnPermission:
       type: object
+      description: A permission for one `key`, or for the keys from `start` to `end`
       required:
         - access
       properties:
@@ -4114,15 +4842,17 @@ components:
           description: '`read`, `write` or `readwrite`'
         key:
           type: string
+          description: The key
         key_base64:
           type: string
         start:
           type: string
+          description: The first key of the range
         start_base64:
           type: string
         end:
           type: string
-          description: Missing if the range is endless
+          description: The end of the range, exclusive. It is missing if the range has no end.
         end_base64:
           type: string
     LockList:
@@ -4134,8 +4864,10 @@ components:
       properties:
         revision:
           type: string
+          description: The store's revision
         locks:
           type: array
+          description: The locks, in the order of their names
           items:
             $ref: '#/components/schemas/ListedLock'
         more:
@@ -4148,11 +4880,12 @@ components:
       properties:
         name:
           type: string
+          description: The name of the lock
         name_base64:
           type: string
         contenders:
           type: integer
-          description: The owner and the waiters
+          description: The number of contenders, which are the owner and the waiters
     LockQueue:
       type: object
       required:
@@ -4162,38 +4895,44 @@ components:
       properties:
         revision:
           type: string
+          description: The store's revision
         count:
           type: integer
           format: int64
-          description: The length of the queue
+          description: The number of all contenders
         queue:
           type: array
           items:
             $ref: '#/components/schemas/Contender'
-          description: The owner first
+          description: The first contenders, starting with the owner
     Contender:
       type: object
+      description: The owner of a lock, or a lease that waits for it
       required:
         - revision
       properties:
         key:
           type: string
+          description: The key that represents the contender in the queue
         key_base64:
           type: string
         revision:
           type: string
-          description: The revision at which it joined
+          description: The revision at which the contender joined the queue
         value:
           type: string
-          description: Empty if it exceeds 1 KiB
+          description: The description that the contender has given. It is empty if it exceeds 1 KiB.
         value_base64:
           type: string
         lease:
           type: string
+          description: The id of its lease
         ttl:
           type: string
+          description: The TTL of the lease in seconds
         remaining:
           type: string
+          description: The seconds until the lease expires unless it is renewed
     Sizes:
       type: object
       required:
@@ -4207,23 +4946,27 @@ components:
       properties:
         revision:
           type: string
+          description: The store's revision
         keys:
           type: string
+          description: The number of keys
         bytes:
           type: string
-          description: The size of the keys and their current values
+          description: The exact size of the keys and their current values, without the history
         estimated:
           type: boolean
+          description: Always `false`
         complete:
           type: boolean
-          description: Always true
+          description: Always `true`
         prefixes:
           type: array
           items:
             $ref: '#/components/schemas/GroupSize'
-          description: The largest first
+          description: The largest groups, largest first
         quotas:
           type: array
+          description: The quotas
           items:
             $ref: '#/components/schemas/Quota'
     GroupSize:
@@ -4235,18 +4978,23 @@ components:
       properties:
         key:
           type: string
+          description: The key, if the entry is for a single key
         key_base64:
           type: string
         prefix:
           type: string
+          description: The prefix, if the entry is for the keys below it
         prefix_base64:
           type: string
         keys:
           type: string
+          description: The number of keys
         bytes:
           type: string
+          description: The exact size of the keys and their current values, without the history
         estimated:
           type: boolean
+          description: Always `false`
     HeldLeases:
       type: object
       required:
@@ -4256,8 +5004,10 @@ components:
       properties:
         revision:
           type: string
+          description: The store's revision
         leases:
           type: array
+          description: The leases, in the order of their ids
           items:
             $ref: '#/components/schemas/HeldLease'
         more:
@@ -4273,16 +5023,19 @@ components:
       properties:
         id:
           type: string
+          description: The id of the lease
         ttl:
           type: string
+          description: The TTL of the lease in seconds
         remaining:
           type: string
+          description: The seconds until the lease expires unless it is renewed
         keys:
           type: integer
-          description: The number of its keys
+          description: The number of attached keys
         key:
           type: string
-          description: Its first key
+          description: The first attached key
         key_base64:
           type: string
     Load:
@@ -4301,9 +5054,10 @@ components:
       properties:
         window_seconds:
           type: integer
+          description: The period that the rates cover
         sampled:
           type: boolean
-          description: Whether the rates are estimates
+          description: Whether the rates are estimates from a sample
         members:
           type: array
           items:
@@ -4311,39 +5065,49 @@ components:
           description: The names of the members that have answered
         missing_members:
           type: array
+          description: The names of the other members
           items:
             type: string
         total:
           $ref: '#/components/schemas/Rates'
         prefixes:
           type: array
+          description: The rates by group
           items:
             $ref: '#/components/schemas/KeyLoad'
         keys:
           type: array
+          description: The rates by key
           items:
             $ref: '#/components/schemas/KeyLoad'
         clients:
           type: array
+          description: The rates by user, address and API
           items:
             $ref: '#/components/schemas/ClientLoad'
         slow_requests:
           type: array
           items:
             $ref: '#/components/schemas/SlowRequest'
-          description: The newest first
+          description: >-
+            The last requests that took 100 ms or more, newest first. Each node keeps 64, and adds at most 8 per second.
         watchers:
           type: array
+          description: The number of watchers by keys and client. Each node counts up to 20,000.
           items:
             $ref: '#/components/schemas/Watchers'
         flows:
           type: array
           items:
             $ref: '#/components/schemas/FlowLoad'
-          description: Who waits or is rejected, whatever the prefix. The worst first
+          description: >-
+            The classes and clients whose requests were delayed or rejected, the most affected first. The parameter
+            `prefix` does not apply to them. See src-docs/how-to/share-a-cluster.md.
     FlowLoad:
       type: object
-      description: The counts start at the first delay, and end a minute after the last one
+      description: >-
+        The delays and rejections of one class, user or connection, for one kind of work. The counts start at the first
+        delay, and end a minute after the last one.
       required:
         - work
         - waiting
@@ -4353,30 +5117,33 @@ components:
       properties:
         class_name:
           type: string
-          description: Only for a class
+          description: The class of the requests, if they have one
         user:
           type: string
-          description: Only for requests without a class
+          description: The user, if the requests have no class
         address:
           type: string
-          description: Only for a connection without a class and a user
+          description: The address of the connection, if the requests have neither a class nor a user
         work:
           type: string
-          description: writes, reads, lists, events or reserved
+          description: >-
+            `writes`, `reads`, `lists`, `events`, or `reserved`, which is administration, compaction, and the release of
+            leases and locks
         waiting:
           type: string
-          description: The requests that wait now
+          description: The number of requests that are waiting now
         delayed:
           type: string
-          description: The requests that had to wait
+          description: The number of requests that had to wait
         mean_wait_millis:
           type: number
-          description: Their mean wait
+          description: The mean wait of the delayed requests
         rejected:
           type: string
-          description: The requests that were rejected without an effect
+          description: The number of requests that were rejected without an effect
     Rates:
       type: object
+      description: The rates of all requests below the prefix
       required:
         - reads
         - writes
@@ -4384,16 +5151,18 @@ components:
       properties:
         reads:
           type: number
-          description: Per second
+          description: Reads per second
         writes:
           type: number
-          description: Per second
+          description: Writes per second
         written_bytes:
           type: number
-          description: Per second
+          description: Bytes written per second
         read_bytes:
           type: number
-          description: Per second
+          description: >-
+            Bytes read per second: the keys and values that are sent for gets, lists, read-only transactions, histories,
+            searches, diffs and watches
     KeyLoad:
       type: object
       required:
@@ -4403,24 +5172,26 @@ components:
       properties:
         key:
           type: string
+          description: The key, if the entry is for a single key
         key_base64:
           type: string
         prefix:
           type: string
+          description: The prefix, if the entry is for the keys below it
         prefix_base64:
           type: string
         reads:
           type: number
-          description: Per second
+          description: Reads per second
         writes:
           type: number
-          description: Per second
+          description: Writes per second
         written_bytes:
           type: number
-          description: Per second
+          description: Bytes written per second
         read_bytes:
           type: number
-          description: Per second
+          description: Bytes read per second
     ClientLoad:
       type: object
       required:
@@ -4432,22 +5203,25 @@ components:
       properties:
         user:
           type: string
+          description: The user, if the client has logged in
         address:
           type: string
+          description: The address of the client
         api:
           type: string
+          description: The API that the client uses, such as `rest` or `etcd`, or `watch` for events
         reads:
           type: number
-          description: Per second
+          description: Reads per second
         writes:
           type: number
-          description: Per second
+          description: Writes per second
         written_bytes:
           type: number
-          description: Per second
+          description: Bytes written per second
         read_bytes:
           type: number
-          description: Per second
+          description: Bytes read per second
     SlowRequest:
       type: object
       required:
@@ -4462,30 +5236,41 @@ components:
       properties:
         time:
           type: string
+          description: The time of the request
         member:
           type: string
+          description: The name of the member that served it
         api:
           type: string
+          description: The API of the request
         operation:
           type: string
+          description: The operation, such as `put`
         key:
           type: string
+          description: The first key of the request
         key_base64:
           type: string
         prefix:
           type: string
+          description: The prefix, if the request was for one
         prefix_base64:
           type: string
         user:
           type: string
+          description: The user, if the client has logged in
         address:
           type: string
+          description: The address of the client
         millis:
           type: number
+          description: The duration of the request
         outcome:
           type: string
+          description: How the request ended, such as `ok` or `rejected`
         stages:
           type: string
+          description: Where the request spent its time, in words
     Watchers:
       type: object
       required:
@@ -4494,18 +5279,23 @@ components:
       properties:
         key:
           type: string
+          description: The watched key
         key_base64:
           type: string
         prefix:
           type: string
+          description: The watched prefix
         prefix_base64:
           type: string
         user:
           type: string
+          description: The user, if the client has logged in
         address:
           type: string
+          description: The address of the client
         count:
           type: integer
+          description: The number of watchers
     ClusterStatus:
       type: object
       required:
@@ -4521,70 +5311,135 @@ components:
       properties:
         cluster_id:
           type: string
+          description: The id of the cluster
         collected_by:
           type: string
-          description: The id of this node
+          description: The id of this node, which has asked the other members
         health:
           type: string
-          description: '`ok`, `degraded` or `unavailable`'
+          description: >-
+            `ok`, `degraded` or `unavailable`. Any alarm makes it `degraded`. A `critical` alarm without a `member_id`
+            makes it `unavailable`.
         leader:
           $ref: '#/components/schemas/NamedMember'
         ballot:
           $ref: '#/components/schemas/Promise'
         voters:
           type: integer
+          description: The number of voters
         reachable_voters:
           type: integer
+          description: The number of voters that this node reaches
         quorum:
           type: integer
+          description: The number of voters that a quorum needs
         revision:
           type: string
+          description: The highest revision of any member
         history:
           $ref: '#/components/schemas/OldestState'
         alarms:
           type: array
           items:
             $ref: '#/components/schemas/Alarm'
-          description: The worst first
+          description: What is wrong, the worst first
         members:
           type: array
+          description: The members, each with its own report
           items:
             $ref: '#/components/schemas/ReportedMember'
         notices:
           type: array
+          description: Risks that do not affect `health`
           items:
             $ref: '#/components/schemas/Alarm'
     NamedMember:
       type: object
+      description: The id and the name of the leader
       required:
         - member_id
         - name
       properties:
         member_id:
           type: string
+          description: The id of the member
         name:
           type: string
+          description: The name of the member
     Promise:
       type: object
+      description: A ballot, which is one attempt of a member to become the leader
       required:
         - round
         - member_id
       properties:
         round:
           type: string
+          description: The number of the ballot
         member_id:
           type: string
+          description: The id of the member that started the ballot
     OldestState:
       type: object
+      description: How far the history reaches back
       required:
         - oldest_revision
       properties:
         oldest_revision:
           type: string
+          description: The oldest revision that you can read or revert to
         oldest_time:
           type: string
+          description: The time of that revision, if it is known
     Alarm:
       type: object
+      description: |-
+        An alarm or a notice. Alarms affect the `health` of the cluster, and notices do not.
+
+        | alarm | meaning |
+        |---|---|
+        | `unformed` | This node has no cluster. |
+        | `no_quorum` | This node cannot reach a quorum. See src-docs/operations/quorum-loss.md. |
+        | `no_leader` | A quorum is reachable, but it has no leader. |
+        | `removed` | This node was removed from the cluster, so ask a member instead. |
+        | `excluded` | This node has fenced itself for another reason. `problem` has the reason and the remedy. The other members may still serve. |
+        | `fenced` | An administrator has fenced the cluster. See src-docs/reference/grpc.md. |
+        | `unreachable` | A member does not answer. |
+        | `not_serving` | A member is not ready. |
+        | `other_cluster` | A node of another cluster answers at the address of a member. |
+        | `diverged` | The data of a member differs from that of this node. |
+        | `no_space` | A member or the quorum has no space. See src-docs/operations/full-disk.md. |
+        | `low_space` | A member uses more than 90% of its space limit. |
+        | `lagging` | A member lags by more than 10,000 log entries. |
+        | `certificate_expires` | The certificate of a member, or a CA in its chain, has expired. |
+        | `crl_expires` | The certificate revocation list of a member has expired. |
+        | `archive_failing` | The archiver reports an error. See src-docs/operations/archive.md. |
+        | `archive_stale` | The archiver has stopped reporting. |
+        | `follow_stale` | The process that copies an etcd has stopped reporting. See src-docs/how-to/follow-etcd.md. |
+        | `follow_failed` | The copy of an etcd is unusable. |
+        | `follow_sealed` | A cut-over from etcd has begun, but is not finished. |
+        | `follow_disarmed` | The fence that stops writes to etcd was removed during a cut-over. |
+        | `follow_incomplete` | The leases that were copied from etcd do not expire, because etcd may still be running. |
+
+        `other_cluster` and `diverged` are `critical`. If you see one of them, **keep all data directories**, because each
+        side may have the only copy of some writes.
+
+        | notice | meaning |
+        |---|---|
+        | `limit_reached` | In the last minute, a member has rejected requests because it reached a limit. See src-docs/reference/limits.md. |
+        | `memory_wait` | In the last minute, a request or a response has waited a second for memory. Administrators also see the address of the client that held the most memory. |
+        | `class_throttled` | Requests of a class with a rate limit are waiting, were rejected, or have waited a second in total. Only administrators see it, and the users that the class names directly or by a role. |
+        | `open_access` | A member serves other machines without authentication. |
+        | `certificate_expires` | A certificate expires within 7 days. |
+        | `crl_expires` | A certificate revocation list expires within a day. |
+        | `host_holds_quorum`, `zone_holds_quorum` | The loss of one host or zone would leave no quorum. See src-docs/operations/zones.md. |
+        | `clock_skew` | The clock of a member differs from that of most others by more than a second. |
+        | `host_lacks_…` | Members run without an optional feature of Linux, which the end of the code names. See src-docs/operations/hosts.md. |
+        | `recovery_discarded_writes` | A recovery, or a restore with `--replaces`, has discarded writes. The notice says where they are kept. See src-docs/operations/quorum-loss.md. |
+        | `recovery_kept_data` | A member keeps its data from before a recovery. That data may have writes that the cluster lacks. |
+        | `root_password_differs` | The password file of a member differs from the password of `root` that the cluster accepts. |
+        | `following` | The cluster follows an etcd, and accepts no writes. |
+        | `follow_obstacle` | Something prevents the cut-over from etcd. Only administrators see it. |
       required:
         - code
         - severity
@@ -4593,15 +5448,19 @@ components:
       properties:
         code:
           type: string
+          description: The name of the alarm or notice, for programs
         severity:
           type: string
           description: '`critical` or `warning`'
         member_id:
           type: string
+          description: The id of the member, if the alarm concerns only one
         problem:
           type: string
+          description: What is wrong, in words
         action:
           type: string
+          description: What to do, in words
     ReportedMember:
       type: object
       required:
@@ -4615,28 +5474,37 @@ components:
       properties:
         member_id:
           type: string
+          description: The id of the member
         name:
           type: string
+          description: The name of the member
         role:
           type: string
           description: '`voter` or `learner`'
         peer_address:
           type: string
+          description: The address for other members, as `host:port`
         http_address:
           type: string
+          description: The address for REST clients, as `host:port`
         grpc_address:
           type: string
+          description: The address for gRPC clients, as `host:port`
         reachable:
           type: boolean
+          description: >-
+            Whether this node reaches the member. `placement` is the last known one, so an unreachable member can have it
+            too.
         error:
           type: string
-          description: Why there is no status
+          description: Why `status` is missing
         status:
           $ref: '#/components/schemas/MemberStatus'
         placement:
           $ref: '#/components/schemas/Placement'
     MemberStatus:
       type: object
+      description: A member's own report
       required:
         - role
         - state
@@ -4656,37 +5524,49 @@ components:
       properties:
         role:
           type: string
+          description: Its role in elections, as in `GET /api/v1/cluster`
         state:
           type: string
+          description: Its state, as in `GET /api/v1/cluster`
         detail:
           type: string
+          description: What it is waiting for, or why it stopped
         ready:
           type: boolean
+          description: Whether the node serves linearizable requests
         version:
           type: string
+          description: Its PaxosKV version
         uptime_millis:
           type: string
+          description: The time since it started
         leader_id:
           type: string
+          description: The id of the member that it considers the leader
         ballot:
           $ref: '#/components/schemas/Promise'
         commit_index:
           type: string
+          description: The last log index that the node knows to be committed
         applied_index:
           type: string
+          description: The last log index that the node has applied
         revision:
           type: string
+          description: The revision of its store
         lag:
           type: string
-          description: The committed entries that it has not applied
+          description: The number of committed log entries that it has not applied
         space:
           $ref: '#/components/schemas/MemberSpace'
         round_trips:
           type: array
+          description: Its round-trip times to the other members
           items:
             $ref: '#/components/schemas/RoundTrip'
         watchers:
           type: integer
+          description: The number of its watchers
         archiver:
           $ref: '#/components/schemas/Archiver'
         counters:
@@ -4699,6 +5579,7 @@ components:
           $ref: '#/components/schemas/Placement'
     MemberSpace:
       type: object
+      description: The disk space of a member
       required:
         - state
         - free_bytes
@@ -4708,18 +5589,26 @@ components:
       properties:
         state:
           type: string
+          description: >-
+            `ok`, `no_space` if the node has no space for more data, or `stalled` if its volume is too full even for the
+            log. A stalled node lags until there is space.
         free_bytes:
           type: string
+          description: The free space on the volume
         used_bytes:
           type: string
+          description: The size of the node's data
         quota_bytes:
           type: string
+          description: The limit for `used_bytes`
         reserve_bytes:
           type: string
+          description: The space that is reserved for deletes, compaction, checkpoints and restarts
         shares:
           $ref: '#/components/schemas/SpaceShares'
     SpaceShares:
       type: object
+      description: What fills the used space
       required:
         - data_bytes
         - history_bytes
@@ -4728,14 +5617,19 @@ components:
       properties:
         data_bytes:
           type: string
+          description: The space for the current keys and values, with their approximate overhead
         history_bytes:
           type: string
+          description: 'The rest of the used space: old versions, and space that compaction has not freed yet'
         log_bytes:
           type: string
+          description: The space for the log
         lacks_memory:
           type: boolean
+          description: Whether it is the heap that is full
     LastElection:
       type: object
+      description: The last election that the member has seen
       required:
         - round
         - reason
@@ -4743,23 +5637,30 @@ components:
       properties:
         round:
           type: string
+          description: The number of the ballot
         reason:
           type: string
+          description: Why the election took place
         millis_ago:
           type: string
+          description: The time since the election
     MemberSecurity:
       type: object
+      description: Whether the member is protected, and when its TLS files expire
       required:
         - open_access
       properties:
         open_access:
           type: boolean
+          description: Whether the member serves other machines without authentication
         certificate_millis_left:
           type: integer
           format: int64
+          description: The time until its certificate expires, if it has one
         crl_millis_left:
           type: integer
           format: int64
+          description: The time until its certificate revocation list expires, if it has one
     Timeline:
       type: object
       required:
@@ -4768,14 +5669,17 @@ components:
       properties:
         figures:
           type: array
+          description: The samples of the last hour, or of the last `seconds`
           items:
             $ref: '#/components/schemas/Figures'
         events:
           type: array
+          description: The last 200 deletions and the last 200 other events, newest first
           items:
             $ref: '#/components/schemas/ClusterEvent'
     Figures:
       type: object
+      description: One sample of the load of all members
       required:
         - time
         - reads
@@ -4784,20 +5688,28 @@ components:
       properties:
         time:
           type: string
+          description: The time of the sample
         reads:
           type: number
+          description: Reads per second
         writes:
           type: number
+          description: Writes per second
         failures:
           type: number
+          description: Failed requests per second
         median_millis:
           type: number
+          description: The median duration of the requests
         p99_millis:
           type: number
+          description: The 99th percentile of their durations
         sync_millis:
           type: number
+          description: The mean duration of a disk sync (fsync)
         slowest_sync_millis:
           type: number
+          description: That mean on the slowest member
     ClusterEvent:
       type: object
       required:
@@ -4808,16 +5720,32 @@ components:
       properties:
         time:
           type: string
+          description: The time of the event
         kind:
           type: string
+          description: '`election`, `member`, `alarm`, `resolved` or `deletion`'
         severity:
           type: string
+          description: How serious the event is
         text:
           type: string
+          description: What happened, in words
         deletion:
           $ref: '#/components/schemas/LargeDeletion'
     LargeDeletion:
       type: object
+      description: |-
+        A deletion of many keys.
+
+        The timeline records a deletion in three cases:
+
+        - One request deletes 10 keys or more.
+        - Smaller requests of one user delete at least 10 keys, and at least a tenth of their folder. Requests below the
+          same top-level folder count together until there is a pause of about 30 seconds. They do not count if new keys
+          replace at least half of the deleted ones, as in a queue.
+        - At least a tenth of all keys, and at least 100, are deleted within 10 seconds. The `prefix` is then empty.
+
+        Keys that are deleted because their lease ends do not count.
       required:
         - first_revision
         - revision
@@ -4825,16 +5753,21 @@ components:
       properties:
         first_revision:
           type: string
+          description: The first revision of the deletion
         revision:
           type: string
+          description: The last revision of the deletion
         keys:
           type: string
+          description: The number of deleted keys
         prefix:
           type: string
+          description: The prefix of the keys, if the client may read all keys below it
         prefix_base64:
           type: string
         user:
           type: string
+          description: The user who deleted the keys, if the client is an administrator
     RoundTrip:
       type: object
       required:
@@ -4843,23 +5776,29 @@ components:
       properties:
         member_id:
           type: string
+          description: The id of the other member
         millis:
           type: number
+          description: The round-trip time
     Archiver:
       type: object
+      description: The state of the archiver, if one reads this member's log
       required:
         - archived_index
         - seen_millis_ago
       properties:
         archived_index:
           type: string
+          description: The log index up to which the log is archived
         seen_millis_ago:
           type: string
+          description: The time since the member last heard from the archiver
         error:
           type: string
-          description: Why it fails or lags
+          description: The error that the archiver reports
     Counters:
       type: object
+      description: Totals since the member started
       required:
         - reads
         - writes
@@ -4871,18 +5810,25 @@ components:
       properties:
         reads:
           type: string
+          description: The number of reads by its clients
         writes:
           type: string
+          description: The number of writes by its clients
         failures:
           type: string
+          description: The number of failed requests
         request_micros:
           type: string
+          description: The total duration of these requests
         syncs:
           type: string
+          description: The number of syncs of its journal (the write-ahead log)
         sync_micros:
           type: string
+          description: The total duration of these syncs
         latency:
           type: array
+          description: A histogram of the durations of the requests
           items:
             $ref: '#/components/schemas/LatencyBucket'
     LatencyBucket:
@@ -4892,13 +5838,94 @@ components:
       properties:
         le_millis:
           type: number
-          description: Missing in the last bucket
+          description: The upper bound of the bucket. The last bucket has none.
         count:
           type: string
-          description: The requests that are in no earlier bucket
+          description: The number of requests in this bucket. It does not include those of earlier buckets.
     Problem:
       type: object
-      description: RFC 9457
+      description: |-
+        An error, in the format of RFC 9457. Each `code` has one status.
+
+        The column "retry" says what happens if you send the same request again:
+
+        - **yes**: Nothing was done, so a retry is safe, and it can succeed later or on another node. Wait for the time in
+          the header `Retry-After` if the response has it.
+        - **no**: Nothing was done, so a retry does no harm. But it fails again until you change the request or remove the
+          cause.
+        - **unsafe**: The outcome is unknown: the request may have taken effect, or may still do so. Retry a write only if
+          it is safe to repeat. See src-docs/how-to/exactly-once.md.
+
+        For remedies, see src-docs/operations/troubleshooting.md. For the values of the limits, see
+        src-docs/reference/limits.md.
+
+        | status | code | retry | meaning |
+        |---|---|---|---|
+        | 400 | `bad_request` | no | The request has an empty key, bad percent-encoding, or an invalid parameter, header or body. |
+        | 400 | `duplicate_key` | no | The transaction writes a key twice. |
+        | 400 | `invalid_quota` | no | The quota has neither a positive `max_keys` nor a positive `max_bytes`. |
+        | 400 | `invalid_class`, `role_name_empty`, `permission_not_given`, `invalid_auth_management` | no | The change of a class, user or role is invalid. `detail` says why. |
+        | 400 | `too_many_operations` | no | The transaction has more operations than the limit allows. |
+        | 400 | `too_many_keys` | no | The request would examine too many keys or bytes, so it needs narrower ranges. |
+        | 400 | `reply_too_large` | no | The response would exceed its size limit, so request fewer keys. |
+        | 400 | `lease_ttl_too_large` | no | The TTL exceeds 9,000,000,000 seconds. |
+        | 400 | `future_revision` | no | The store has not reached this revision. |
+        | 400 | `future_time` | no | The time is ahead of the node's clock. |
+        | 401 | `login_required` | no | The request has no login. |
+        | 401 | `login_failed` | no | The user name or the password is wrong. |
+        | 401 | `invalid_token` | no | The token is invalid or has expired. |
+        | 403 | `permission_denied` | no | No role of the user permits the request. |
+        | 403 | `client_certificate_rejected` | no | The node requires a client certificate, which is missing or revoked. |
+        | 403 | `cross_site_request` | no | A browser sent the request for a page of another site. |
+        | 404 | `key_not_found`, `path_not_found`, `member_not_found`, `lease_not_found`, `quota_not_found`, `class_not_found`, `user_not_found`, `role_not_found` | no | The key, path, member, lease, quota, class, user or role does not exist. |
+        | 404 | `not_locked` | no | The lock is not held. |
+        | 404 | `role_not_granted` | no | The user does not have this role. |
+        | 404 | `permission_not_granted` | no | The role has no permission for exactly this range. |
+        | 405 | `method_not_allowed` | no | The path does not support the method. The header `Allow` lists those that it supports. |
+        | 406 | `not_acceptable` | no | The header `Accept` does not allow JSON. |
+        | 408 | `body_too_slow` | yes | The body did not arrive in time. |
+        | 409 | `locked` | yes | Another lease owns the lock, or another key blocks it. |
+        | 409 | `lease_exists`, `user_exists`, `role_exists` | no | The id or name is taken. |
+        | 409 | `too_many_quotas`, `too_many_classes`, `too_many_users`, `too_many_roles`, `too_many_permissions`, `too_many_members` | no | The cluster has the maximum number of these already. |
+        | 409 | `auth_not_enabled` | no | Authentication is disabled, so no login is needed. |
+        | 409 | `root_user_not_found`, `root_role_not_granted` | no | Authentication cannot be enabled until the user `root` exists and has the role `root`. |
+        | 409 | `change_in_progress` | yes | The previous change of the members or of the leader is not complete. |
+        | 409 | `not_caught_up` | yes | The member is lagging or not connected. A retry succeeds once its `lag` is small. |
+        | 409 | `epoch_mismatch` | no | The current configuration is not the one in `expected_epoch`. |
+        | 409 | `quorum_at_risk` | no | The change could leave the cluster without a quorum. |
+        | 409 | `last_voter` | no | The member is the only voter. |
+        | 409 | `already_member` | no | A member has this id, name or peer address already. |
+        | 409 | `removed_member` | no | A removed member cannot return. Its node can join again only with an empty data directory. |
+        | 409 | `not_a_learner`, `not_a_voter` | no | The role of the member does not allow this change. |
+        | 409 | `invalid_transfer_target` | no | The new leader is not a voter, or is not reachable. |
+        | 409 | `is_leader` | no | The member is still the leader, so the leadership must be transferred first. |
+        | 409 | `node_mismatch` | no | The node at this address is another member, or belongs to another cluster. |
+        | 409 | `feature_level` | no | The change needs a feature level that not all members are known to support. |
+        | 409 | `bootstrap_rejected` | no | The node is not in managed mode, knows a cluster already, or has another member id. |
+        | 409 | `time_unknown` | no | The node cannot map this time to a revision, because a clock jumped around that time, or because no revision has a time yet. A revision works instead. |
+        | 410 | `compacted` | no | The revision or time is older than the history. A list or a watch must start again. |
+        | 410 | `session_ended`, `result_released` | unsafe | The client session has ended, or has dropped the result of this write. This attempt did nothing, but the outcome of earlier attempts is unknown. |
+        | 412 | `precondition_failed` | no | The condition in `If-Match` or `If-None-Match` does not hold. |
+        | 413 | `too_large`, `key_too_large`, `value_too_large`, `request_too_large` | no | The body, a key, a value, or all keys and values together exceed a size limit. |
+        | 414 | `uri_too_long` | no | A key in the URI has more than 4 KiB. |
+        | 415 | `unsupported_media_type` | no | The request must have `Content-Type: application/json`. |
+        | 421 | `unknown_host` | no | The node does not know the name in the header `Host`. The setting `allowed-hosts` adds names. |
+        | 422 | `sequence_reused` | no | Another request of the client session has this sequence. |
+        | 429 | `session_full` | no | The client session holds too many results. Finish its oldest write, and retry with a higher mark. |
+        | 429 | `overloaded`, `too_many_requests` | yes | The node has reached one of its limits for load. |
+        | 429 | `too_many_leases` | no | The cluster has the maximum number of leases. One lease can hold many keys. |
+        | 500 | `internal` | unsafe | The request met a bug. A read has had no effect, but the outcome of a write is unknown. |
+        | 503 | `node_unreachable` | yes | No node answers at the address of the new member. The node must be started first. |
+        | 503 | `transfer_timed_out` | unsafe | The target did not become the leader in time, but may still do so. |
+        | 503 | `wrong_cluster` | yes | The header `X-KV-Cluster-Id` names another cluster than that of this node. Only another node can serve the request. |
+        | 503 | `no_leader` | yes | This node has no leader. |
+        | 503 | `not_serving` | yes | This node cannot serve now, or the cluster follows an etcd or is fenced. |
+        | 503 | `leases_unavailable`, `quotas_unavailable`, `auth_unavailable` | no | A member runs a release without this feature, and needs an upgrade. |
+        | 503 | `classes_unavailable`, `large_requests_unavailable`, `sessions_unavailable` | no | The first class, large write or client session needs all members to be running and upgraded. |
+        | 504 | `unknown_outcome` | unsafe | The write may have taken effect, or may still do so. |
+        | 504 | `timed_out` | yes | A read took too long. |
+        | 507 | `no_space` | no | The cluster has no space for more data. |
+        | 507 | `quota_exceeded` | no | The write would exceed the quota of a prefix. |
       required:
         - type
         - title
@@ -4910,10 +5937,13 @@ components:
       properties:
         type:
           type: string
+          description: The code as a URI, `tag:paxoskv.dev,2026:CODE`
         title:
           type: string
+          description: The code in words
         status:
           type: integer
+          description: The HTTP status
         code:
           type: string
           description: The error code, for programs
@@ -4925,17 +5955,20 @@ components:
           enum:
             - none
             - unknown
-          description: Whether the request had no effect, or may have had one
+          description: '`none` if nothing was done, or `unknown` if the request may have taken effect or may still do so'
         revision:
           type: string
           description: The revision of the store on this node
         leader:
           type: object
-          description: Missing if unknown
+          description: The leader. It is missing if the node knows none, or if the status is 401.
           properties:
             member_id:
               type: string
+              description: The id of the member
             name:
               type: string
+              description: The name of the member
             http_address:
               type: string
+              description: The address for REST clients, as `host:port`
