@@ -3,6 +3,7 @@ package dev.paxoskv.node.api.rest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.api.rest.openapi.Document;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.kubernetes.Examples;
@@ -13,8 +14,6 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,12 +53,12 @@ class DecodeTest extends HttpTestBase {
     }
 
     @Test
-    void theRouteAnswersAsTheManualShows() throws Exception {
-        String[] blocks = Files.readString(Path.of("../src-docs/reference/rest.md"))
-                .split("`POST /decode`", -1)[1]
-                .split("```(json)?", -1);
+    void theRouteAnswersAsTheManualShows() {
+        Document document = new Document();
+        String route = "POST " + DECODE;
 
-        assertThat(json(post(new JsonObject(blocks[1])))).isEqualTo(new JsonObject(blocks[3]));
+        assertThat(json(post(new JsonObject(document.exampleRequest(route).toString()))))
+                .isEqualTo(new JsonObject(document.exampleAnswer(route).toString()));
     }
 
     @Test

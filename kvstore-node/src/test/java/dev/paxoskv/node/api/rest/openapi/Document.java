@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** The OpenAPI document. A route is a method and a path, such as {@code GET /api/v1/leases/{id}}. */
 public final class Document {
     private static final String JSON_SCHEMA = "/content/application~1json/schema";
+    private static final String JSON_EXAMPLE = "/content/application~1json/example";
 
     private final JsonNode root;
 
@@ -27,6 +28,10 @@ public final class Document {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    public JsonNode root() {
+        return root;
     }
 
     public Set<String> routes() {
@@ -86,6 +91,19 @@ public final class Document {
         JsonNode success =
                 operation(route).path("responses").path(statuses(route).getFirst());
         return resolved(resolved(success).at(JSON_SCHEMA));
+    }
+
+    /** Returns the example of a JSON request. */
+    public JsonNode exampleRequest(String route) {
+        return operation(route).required("requestBody").requiredAt(JSON_EXAMPLE);
+    }
+
+    /** Returns the example of a successful JSON answer. */
+    public JsonNode exampleAnswer(String route) {
+        return operation(route)
+                .path("responses")
+                .required(statuses(route).getFirst())
+                .requiredAt(JSON_EXAMPLE);
     }
 
     public JsonNode schema(String name) {
@@ -154,7 +172,8 @@ public final class Document {
         return pathOf(route).path(route.substring(0, route.indexOf(' ')).toLowerCase(Locale.ROOT));
     }
 
-    private JsonNode resolved(JsonNode node) {
+    /** Returns what a {@code $ref} points to, or the node itself if it is not a reference. */
+    public JsonNode resolved(JsonNode node) {
         return node.has("$ref") ? root.requiredAt(node.get("$ref").asText().substring(1)) : node;
     }
 }

@@ -2,21 +2,20 @@ package dev.paxoskv.node.api.rest.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.api.rest.openapi.Document;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.service.TimeException;
 import dev.paxoskv.node.service.members.AdminException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,14 +24,28 @@ import org.junit.jupiter.api.Test;
 /** Tests the codes of the REST API: programs depend on them. */
 class ProblemTest {
 
-    /** A row such as {@code | 409 | `change_in_progress`, `quorum_at_risk` | …}. */
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d{3}) \\| ((?:`[a-z_]+`(?:, )?)+) \\|");
+    /** A row such as {@code | 409 | `change_in_progress`, `not_caught_up` | yes | …}. */
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| (\\d{3}) \\| ((?:`[a-z_]+`(?:, )?)+) \\| (yes|no|unsafe) \\|");
 
     private static final Pattern CODE = Pattern.compile("[a-z_]+");
 
     @Test
-    void referenceListsExactlyTheCodesWithTheirOnlyStatus() throws IOException {
+    void referenceListsExactlyTheCodesWithTheirOnlyStatus() {
         assertThat(documentedCodes()).isEqualTo(codes());
+    }
+
+    @Test
+    void referenceCallsARetryUnsafeExactlyIfTheOutcomeIsUnknown() {
+        assertThat(ROW.matcher(table())
+                        .results()
+                        .filter(row -> row.group(3).equals("unsafe"))
+                        .flatMap(row -> CODE.matcher(row.group(2)).results())
+                        .map(MatchResult::group))
+                .hasSameElementsAs(problems()
+                        .filter(problem -> problem.effect() == Problem.Effect.UNKNOWN)
+                        .map(Problem::code)
+                        .toList());
     }
 
     @Test
@@ -44,9 +57,14 @@ class ProblemTest {
                 .containsOnly("locked", "lease_not_found", "login_required", "invalid_token", "permission_denied");
     }
 
-    private static Map<String, Set<Integer>> documentedCodes() throws IOException {
+    /** The table of codes in the OpenAPI document, from which the reference is generated. */
+    private static String table() {
+        return new Document().schema("Problem").path("description").asText();
+    }
+
+    private static Map<String, Set<Integer>> documentedCodes() {
         Map<String, Set<Integer>> codes = new TreeMap<>();
-        Matcher row = ROW.matcher(Files.readString(Path.of("..", "src-docs", "reference", "rest.md")));
+        Matcher row = ROW.matcher(table());
         while (row.find()) {
             int status = Integer.parseInt(row.group(1));
             CODE.matcher(row.group(2))
