@@ -37,17 +37,6 @@ class SettingSourcesTest {
     Path directory;
 
     @Test
-    void theReferenceListsEverySetting() throws IOException {
-        String page = Files.readString(Path.of("../src-docs/reference/configuration.md"));
-        String table = page.split("## All settings", 2)[1].split("\n## ", 2)[0];
-
-        assertThat(SettingNames.ALL)
-                .filteredOn(name -> !name.equals("storage.tail-slots")) // a deprecated alias
-                .isNotEmpty()
-                .allMatch(name -> table.contains("`" + name + "`"));
-    }
-
-    @Test
     void sizesMayHaveAUnit() {
         NodeConfig config = config(
                 "STORAGE_QUOTA=8GB",

@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,16 +94,12 @@ class OldMembersTest {
                 .isEmpty();
     }
 
-    /** The node's {@code SettingSourcesTest} checks that this table is complete. */
+    /** The node's {@code SettingsPageTest} generates this page from all settings. */
     private static List<String> documentedSettings() throws IOException {
-        String page = Files.readString(Golden.path("src-docs/reference/configuration.md"));
-        return page.split("## All settings", 2)[1]
-                .split("\n## ", 2)[0]
-                .lines()
-                .filter(line -> line.startsWith("| `"))
-                .flatMap(row ->
-                        Stream.of(row.split("[|(]", 3)[1].replace("`", "").split(",")))
-                .map(String::strip)
+        return Pattern.compile("(?m)^\\| \\*\\*`([^`]+)`")
+                .matcher(Files.readString(Golden.path("src-docs/reference/settings.md")))
+                .results()
+                .map(row -> row.group(1))
                 .toList();
     }
 }
