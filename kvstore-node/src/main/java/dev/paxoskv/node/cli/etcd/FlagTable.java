@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  * All flags of etcd 3.5 to 3.7. A flag is written as {@code name} or {@code name=neutral}, and the neutral value shows its
  * type: {@code false}, {@code 0}, {@code 0s}, or {@code ?} if the value is optional.
  *
- * <p>A test compares {@code src-docs/reference/etcd-flags.md} with this table.
+ * <p>{@code EtcdFlagsPageTest} generates {@code src-docs/reference/etcd-flags.md} from this table.
  */
 final class FlagTable {
     static final List<Row> GENERAL = List.of(
-            row(MAPPED, "config-file", "reads a YAML file instead of the other flags and the variables"),
+            row(MAPPED, "config-file", "reads a YAML or JSON file, which replaces all other flags and the variables"),
             row(MAPPED, "name", "sets `name`; default `default`"),
             row(MAPPED, "data-dir", "sets `data`; default `NAME.etcd`"),
             row(MAPPED, "listen-client-urls", "sets `listen-client-urls`; default `http://localhost:2379`"),
@@ -34,11 +34,15 @@ final class FlagTable {
             row(MAPPED, "initial-cluster", "sets `cluster.members`, with one URL of each member"),
             row(MAPPED, "initial-cluster-state", "`existing` sets `cluster.mode` to `join`"),
             row(MAPPED, "strict-reconfig-check=true", "sets `cluster.strict-reconfig-check`; default `true`"),
-            row(MAPPED, "heartbeat-interval=100 election-timeout=1000", "set `protocol.*`, in steps of 20 ms"),
+            row(
+                    MAPPED,
+                    "heartbeat-interval=100 election-timeout=1000",
+                    "set `protocol.tick`, `protocol.heartbeat-ticks` and `protocol.missed-rounds`, in steps of 20 ms"),
             row(
                     MAPPED,
                     "auto-compaction-mode auto-compaction-retention",
-                    "set `compaction.*`; by default, only clients compact"),
+                    "set `compaction.retention` in the mode `periodic`, or `compaction.max-revisions` in the mode"
+                            + " `revision`; by default, only clients compact"),
             row(MAPPED, "quota-backend-bytes=0", "sets `storage.data-quota`; by default, the volume is the limit"),
             row(COPIED, "max-txn-ops=0", "max-txn-ops"),
             row(COPIED, "max-request-bytes=0", "max-request-bytes"),
@@ -58,24 +62,27 @@ final class FlagTable {
             row(
                     IGNORED,
                     "snapshot-count max-snapshots max-wals",
-                    "checkpoints follow `storage.checkpoint-bytes`, and the kept log `storage.tail-*`"),
+                    "use `storage.checkpoint-bytes` for checkpoints, and `storage.tail-*` for the size of the log"),
             row(
                     IGNORED,
                     "backend-batch-interval backend-batch-limit backend-bbolt-freelist-type memory-mlock=false"
                             + " bootstrap-defrag-threshold-megabytes compaction-batch-limit compaction-sleep-interval",
                     "PaxosKV has another storage engine"),
-            row(IGNORED, "pre-vote=true", "a member always asks a majority before it tries to lead"),
+            row(
+                    IGNORED,
+                    "pre-vote=true",
+                    "a member always checks that it reaches a quorum before it starts an election"),
             row(
                     IGNORED,
                     "initial-election-tick-advance=true raft-read-timeout raft-write-timeout",
                     "PaxosKV has another protocol between members"),
-            row(IGNORED, "max-learners", "learners count only toward the limit of 64 members"),
+            row(IGNORED, "max-learners", "the only limit for learners is that of 64 members"),
             row(IGNORED, "downgrade-check-time", "the call `Downgrade` accepts no version"),
             row(
                     IGNORED,
                     "compact-hash-check-time experimental-compact-hash-check-enabled=false"
                             + " experimental-initial-corrupt-check=false",
-                    "members compare their histories all the time, and their keys after each `storage.compare-interval`"),
+                    "members always compare their logs, and compare their keys after each `storage.compare-interval`"),
             row(
                     IGNORED,
                     "feature-gates experimental-txn-mode-write-with-shared-buffer=true",
@@ -93,7 +100,7 @@ final class FlagTable {
                     IGNORED,
                     "grpc-keepalive-interval grpc-keepalive-timeout",
                     "as by default in etcd, a silent client gets a TCP keepalive after 30 seconds, and a ping after 2 hours"),
-            row(IGNORED, "max-concurrent-streams", "a node sets the limit of each connection by its load"),
+            row(IGNORED, "max-concurrent-streams", "a node adapts the limit of each connection to its load"),
             row(IGNORED, "socket-reuse-address=false", "a node can always listen again right after a restart"),
             row(IGNORED, "socket-reuse-port=false", "a node shares its ports with no other process"),
             row(IGNORED, "enable-grpc-gateway=true", "the gateway is always on, with the permissions of gRPC"),
@@ -139,8 +146,14 @@ final class FlagTable {
     static final List<Row> SECURITY = List.of(
             row(COPIED, "cert-file", "tls.cert-file"),
             row(COPIED, "key-file", "tls.key-file"),
-            row(MAPPED, "trusted-ca-file", "sets `tls.client-ca-file` and `tls.client-cert-auth`"),
-            row(MAPPED, "client-cert-auth=false", "sets `tls.certificate-login`; needs `--trusted-ca-file`"),
+            row(
+                    MAPPED,
+                    "trusted-ca-file",
+                    "sets `tls.client-ca-file` and `tls.client-cert-auth`, so that clients need a certificate, as in etcd"),
+            row(
+                    MAPPED,
+                    "client-cert-auth=false",
+                    "sets `tls.certificate-login`, so that a certificate names the user; needs `--trusted-ca-file`"),
             row(COPIED, "client-crl-file", "tls.crl-file"),
             row(COPIED, "client-cert-allowed-cn", "tls.allowed-names"),
             row(COPIED, "client-cert-allowed-hostname", "tls.allowed-hosts"),
@@ -148,7 +161,10 @@ final class FlagTable {
             row(COPIED, "peer-cert-file", "peer-tls.cert-file"),
             row(COPIED, "peer-key-file", "peer-tls.key-file"),
             row(COPIED, "peer-trusted-ca-file", "peer-tls.ca-file"),
-            row(MAPPED, "peer-client-cert-auth=false", "always on with `--peer-trusted-ca-file`, which it needs"),
+            row(
+                    MAPPED,
+                    "peer-client-cert-auth=false",
+                    "needs `--peer-trusted-ca-file`; with that file, members always verify each other"),
             row(COPIED, "peer-crl-file", "peer-tls.crl-file"),
             row(COPIED, "peer-cert-allowed-cn", "peer-tls.allowed-names"),
             row(COPIED, "peer-cert-allowed-hostname", "peer-tls.allowed-hosts"),
@@ -156,7 +172,8 @@ final class FlagTable {
             row(
                     MAPPED,
                     "peer-skip-client-san-verification=false",
-                    "with either value, a certificate must name the member's advertised host, not its source address"),
+                    "changes nothing: a node always checks that a member's certificate names its advertised host,"
+                            + " and never checks the source address"),
             row(MAPPED, "self-signed-cert-validity=1", "sets `tls.self-signed-validity`"),
             row(COPIED, "cipher-suites", "tls.cipher-suites"),
             row(COPIED, "tls-min-version", "tls.min-version"),
@@ -165,7 +182,11 @@ final class FlagTable {
             // Not a flag of etcd. A release without the setting rejects the flag, but would ignore a variable and be
             // open.
             row(COPIED, "paxoskv-root-password-file", "login.root-password-file"),
-            row(MAPPED, "auth-token=simple", "`jwt` sets `login.*`, and needs `priv-key` or `pub-key`"),
+            row(
+                    MAPPED,
+                    "auth-token=simple",
+                    "`jwt` sets `login.*`, and needs `priv-key` or `pub-key`; `sign-method=HS256` is rejected, because"
+                            + " tokens need a key pair"),
             row(MAPPED, "auth-token-ttl=300", "sets `login.ttl` for `simple` tokens"),
             row(MAPPED, "bcrypt-cost=10", "has no effect: passwords are hashed with PBKDF2 at a fixed cost"),
             row(MAPPED, "cors=*", "has no effect: a node accepts no requests from web pages of other origins"),

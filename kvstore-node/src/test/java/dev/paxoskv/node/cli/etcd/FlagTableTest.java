@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.config.NodeSettings;
+import io.smallrye.config.ConfigMappings;
+import io.smallrye.config.ConfigMappings.ConfigClass;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,24 +16,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FlagTableTest {
-    private static final Path REFERENCE = Path.of("../src-docs/reference");
     private static final List<Flag.Row> ROWS = Stream.concat(FlagTable.GENERAL.stream(), FlagTable.SECURITY.stream())
             .toList();
 
     @Test
-    void theReferenceHasTheSameRows() throws IOException {
-        assertThat(Files.readAllLines(REFERENCE.resolve("etcd-flags.md")))
-                .filteredOn(line -> line.startsWith("| `--") && !line.contains("YAML or JSON"))
-                .isEqualTo(ROWS.stream()
-                        .map(row -> "| `" + String.join("`, `", row.options()) + "` | " + row.text() + " |")
-                        .toList());
-    }
-
-    @Test
-    void copiedFlagsNameDocumentedSettings() throws IOException {
-        assertThat(Files.readString(REFERENCE.resolve("configuration.md")))
-                .contains(with(Flag.Treatment.COPIED)
-                        .map(flag -> "`" + flag.effect() + "`")
+    void copiedFlagsNameExistingSettings() {
+        assertThat(ConfigMappings.getProperties(ConfigClass.configClass(NodeSettings.class))
+                        .keySet())
+                .map(name -> name.replace("[*]", ""))
+                .containsAll(with(Flag.Treatment.COPIED)
+                        .map(flag -> "paxoskv." + flag.effect())
                         .toList());
     }
 
