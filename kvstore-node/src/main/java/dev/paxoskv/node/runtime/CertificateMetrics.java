@@ -28,7 +28,8 @@ final class CertificateMetrics {
                                 .map(time -> (double) time.getEpochSecond())
                                 .orElse(Double.POSITIVE_INFINITY))
                 .baseUnit("seconds")
-                .description("When a TLS file that is in use expires, as Unix time")
+                .description("Earliest expiry, in seconds since 1970, of this node's certificates and their known"
+                        + " CAs (file=certificate), or of its revocation lists (file=crl)")
                 .tag("file", file)
                 .register(registry);
     }

@@ -20,7 +20,8 @@ public record FairnessMetrics(MeterRegistry registry) implements Turns.Listener 
 
     public void follow(Turns turns) {
         Gauge.builder("paxoskv.fairness.window.bytes", turns::writeWindow)
-                .description("The limit for the cost of this node's writes between admission and apply")
+                .description("Current limit for the writes of this node's clients that are in the log,"
+                        + " but not applied yet")
                 .register(registry);
         for (Limit limit : Limit.values()) {
             FunctionCounter.builder("paxoskv.rejections", turns.rejections(), all -> (double) all.total(limit))
@@ -29,7 +30,7 @@ public record FairnessMetrics(MeterRegistry registry) implements Turns.Listener 
                     .register(registry);
         }
         FunctionCounter.builder("paxoskv.requests.overloaded", turns.rejections(), Rejections::overloaded)
-                .description("The rejections of all limits but those of classes")
+                .description("Sum of paxoskv_rejections_total, without the rejections by the limits of classes")
                 .register(registry);
         turns.reportTo(this);
         for (PortMemory.Use use : PortMemory.Use.values()) {
@@ -53,7 +54,7 @@ public record FairnessMetrics(MeterRegistry registry) implements Turns.Listener 
                                 .mapToLong(ledger -> ledger.largestHolder().bytes())
                                 .max()
                                 .orElse(0))
-                .description("The most memory that one connection holds")
+                .description("Memory of the connection that holds the most")
                 .tag("work", use.label())
                 .register(registry);
     }
@@ -66,15 +67,15 @@ public record FairnessMetrics(MeterRegistry registry) implements Turns.Listener 
             ToDoubleFunction<T> seconds) {
         Gauge.builder("paxoskv.fairness.waiting", counts, waiting)
                 .strongReference(true)
-                .description("Requests and streams that wait for their turn or for memory")
+                .description("Requests and streams that wait in a queue of the scheduler, or for memory")
                 .tags(tags)
                 .register(registry);
         FunctionCounter.builder("paxoskv.fairness.delayed", counts, delayed)
-                .description("Waits for memory, and waits for a turn that took a millisecond or longer")
+                .description("Waits for memory, and waits of at least a millisecond in a queue of the scheduler")
                 .tags(tags)
                 .register(registry);
         FunctionCounter.builder("paxoskv.fairness.wait.seconds", counts, seconds)
-                .description("The sum of the waits for a turn or for memory")
+                .description("Total time of the waits in paxoskv_fairness_delayed_total")
                 .tags(tags)
                 .register(registry);
     }
@@ -88,7 +89,7 @@ public record FairnessMetrics(MeterRegistry registry) implements Turns.Listener 
                 series.requestClass().isEmpty() ? "default" : series.requestClass());
         waits(tags, waits, Waits::waiting, Waits::delayed, its -> its.micros() / 1e6);
         FunctionCounter.builder("paxoskv.fairness.rejected", waits, Waits::rejected)
-                .description("Requests that got no turn, and had no effect")
+                .description("Requests that the scheduler rejected before they ran, so that they had no effect")
                 .tags(tags)
                 .register(registry);
     }

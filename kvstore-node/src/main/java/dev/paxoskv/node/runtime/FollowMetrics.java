@@ -20,26 +20,27 @@ record FollowMetrics(MeterRegistry registry, ReplicatedStore store) {
         Gauge.builder(
                         "paxoskv.follow.incomplete",
                         () -> flag(view -> view.follow().cutover().holdsLeases()))
-                .description("1 while the cluster is live, and holds the copied leases until etcd has stopped")
+                .description("1 while the cluster is live after a cut-over, but keeps the copied leases"
+                        + " from expiring until etcd has stopped")
                 .register(registry);
-        gauge("paxoskv.follow.active", "1 until the cluster has taken over from etcd", _ -> 1);
+        gauge("paxoskv.follow.active", "1 while the cluster follows an etcd, until the cut-over makes it live", _ -> 1);
         gauge("paxoskv.follow.sealed", "1 during a cut-over", state -> state.phase() == Phase.SEALED ? 1 : 0);
         gauge("paxoskv.follow.failed", "1 if the copy of etcd is unusable", state -> state.hasFailed() ? 1 : 0);
         gauge(
                 "paxoskv.follow.obstacles",
-                "Reported obstacles to a cut-over",
+                "Number of problems that prevent a cut-over, in the follower's last report",
                 state -> state.report().obstacles().size());
         gauge(
                 "paxoskv.follow.lag.seconds",
-                "The reported lag behind etcd",
+                "Lag of the copy behind etcd, in the follower's last report",
                 state -> state.report().lagMillis() / MILLIS);
         gauge(
                 "paxoskv.follow.report.timestamp.seconds",
-                "When a follower last reported",
+                "Time of the follower's last report, in seconds since 1970; 0 if there was none",
                 state -> state.report().millis() / MILLIS);
         gauge(
                 "paxoskv.follow.comparison.timestamp.seconds",
-                "When both stores were last found equal",
+                "When etcd and its copy were last found equal, in seconds since 1970; 0 if they never were",
                 state -> state.comparedMillis() / MILLIS);
     }
 

@@ -10,7 +10,8 @@ final class IssuerMetrics {
 
     static void register(MeterRegistry registry, String issuer, ToIntFunction<String> failures) {
         Gauge.builder("paxoskv.token.issuer.failures", () -> failures.applyAsInt(issuer))
-                .description("Consecutive failures to read the public keys of a token issuer")
+                .description("Consecutive failures to read the public keys of an OpenID Connect provider"
+                        + " or of Kubernetes")
                 .tag("issuer", issuer)
                 .register(registry);
     }

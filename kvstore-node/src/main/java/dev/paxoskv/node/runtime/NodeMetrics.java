@@ -78,49 +78,57 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         this.registry = registry;
         this.etcd = etcd;
         journalSync = Timer.builder("paxoskv.journal.sync")
-                .description("Time to write and sync a batch of the journal")
+                .description("Time to write and fsync a batch of records to the journal (the write-ahead log)")
                 .publishPercentileHistogram()
                 .register(registry);
         journalBytes = counter("paxoskv.journal.bytes", "Bytes written to the journal");
         journalRecords = DistributionSummary.builder("paxoskv.journal.batch.records")
-                .description("Records per sync of the journal")
+                .description("Records per fsync of the journal")
                 .register(registry);
         checkpoints = Timer.builder("paxoskv.checkpoint")
-                .description("Time to write and sync a checkpoint")
+                .description("Time to write and fsync a checkpoint")
                 .register(registry);
         Gauge.builder("paxoskv.state.hashed.timestamp.seconds", contentHashed, AtomicLong::doubleValue)
-                .description("Time of the last hash for a comparison, in seconds since 1970; 0 if there was none")
+                .description("When this process last hashed its data for a comparison with other members,"
+                        + " in seconds since 1970; 0 if it never did")
                 .register(registry);
         Gauge.builder("paxoskv.scrub.completed.timestamp.seconds", scrubCompleted, AtomicLong::doubleValue)
                 .description("Time of the last completed scrub, in seconds since 1970; 0 if there was none")
                 .register(registry);
         checkpointBytes = counter("paxoskv.checkpoint.bytes", "Bytes written for checkpoints");
         leaderChanges = counter("paxoskv.leader.changes", "Leader changes that this node has seen");
-        droppedTicks =
-                counter("paxoskv.ticks.dropped", "Ticks of the protocol that were dropped because it did not run");
-        framesSent = counter("paxoskv.peer.sent.frames", "Frames sent to peers");
-        messagesSent = counter("paxoskv.peer.sent.messages", "Messages sent to peers");
-        bytesSent = counter("paxoskv.peer.sent.bytes", "Bytes sent to peers");
-        messagesReceived = counter("paxoskv.peer.received.messages", "Messages received from peers");
-        bytesReceived = counter("paxoskv.peer.received.bytes", "Bytes received from peers");
+        droppedTicks = counter(
+                "paxoskv.ticks.dropped",
+                "Protocol ticks (20 ms each by default) that were lost in pauses of more than 100 ms,"
+                        + " for example from a lack of CPU time or from garbage collection");
+        framesSent = counter("paxoskv.peer.sent.frames", "Frames sent to other members");
+        messagesSent = counter("paxoskv.peer.sent.messages", "Messages sent to other members");
+        bytesSent = counter("paxoskv.peer.sent.bytes", "Bytes sent to other members");
+        messagesReceived = counter("paxoskv.peer.received.messages", "Messages received from other members");
+        bytesReceived = counter("paxoskv.peer.received.bytes", "Bytes received from other members");
         FunctionCounter.builder("paxoskv.output.dropped.lines", StandardStreams.class, _ ->
                         (double) StandardStreams.droppedLines())
-                .description("Lines for standard output or standard error that were dropped")
+                .description("Log lines that were dropped, because standard output or standard error"
+                        + " was blocked or closed")
                 .register(registry);
         FunctionCounter.builder("paxoskv.task.failures", PeriodicTasks.class, _ -> (double) PeriodicTasks.failures())
-                .description("Runs of background tasks that ended with an unexpected error")
+                .description("Runs of background tasks, such as compactions and scrubs, that ended with"
+                        + " an unexpected error")
                 .register(registry);
     }
 
-    private Counter counter(String name, String description) {
-        return Counter.builder(name).description(description).register(registry);
+    private Counter counter(String name, String description, String... tags) {
+        return Counter.builder(name).description(description).tags(tags).register(registry);
     }
 
     /** A node runs before Quarkus adds its registry, in which a plain counter would miss the events of the start. */
-    private void countEvent(String name, String... tags) {
+    private void countEvent(String name, String description, String... tags) {
         AtomicLong count = events.computeIfAbsent(name + List.of(tags), _ -> new AtomicLong());
         count.incrementAndGet();
-        FunctionCounter.builder(name, count, AtomicLong::get).tags(tags).register(registry);
+        FunctionCounter.builder(name, count, AtomicLong::get)
+                .description(description)
+                .tags(tags)
+                .register(registry);
     }
 
     /** Passes on syncs and round trips, for the status of the cluster. */
@@ -144,17 +152,18 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                 "paxoskv.is.leader",
                 "1 while this node is the leader",
                 each -> each.role() == Role.LEADER ? 1 : 0);
-        gauge(status, "paxoskv.ballot.round", "Round of the ballot that this node follows", each ->
+        gauge(status, "paxoskv.ballot.round", "Round of the Paxos ballot of the leader that this node follows", each ->
                 (double) each.leader().round());
         gauge(status, "paxoskv.commit.index", "Last log index that this node knows to be committed", each ->
                 (double) each.commitIndex());
-        gauge(status, "paxoskv.applied.index", "Last applied log index", each -> (double) each.appliedIndex());
+        gauge(status, "paxoskv.applied.index", "Last log index that this node has applied", each ->
+                (double) each.appliedIndex());
         gauge(status, "paxoskv.revision", "Revision of the store on this node", each -> (double) each.revision());
-        gauge(status, "paxoskv.pending.writes", "Client writes without a result", NodeStatus::pendingWrites);
+        gauge(status, "paxoskv.pending.writes", "Client writes that have no result yet", NodeStatus::pendingWrites);
         gauge(
                 status,
                 "paxoskv.pending.reads",
-                "Client reads that a quorum has not confirmed",
+                "Client reads that a quorum has not confirmed yet",
                 NodeStatus::pendingReads);
         gauge(status, "paxoskv.stored.bytes", "Size of the data directory", each -> (double) each.storedBytes());
         watchSpace(() -> status.get().space());
@@ -176,10 +185,10 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     /** Registers the metrics of the leases. */
     void leases(LeaseKeeper leases) {
-        gauge(() -> leases, "paxoskv.leases", "Leases", LeaseKeeper::leases);
-        gauge(() -> leases, "paxoskv.leases.limit", "Limit for the number of leases", _ -> LeaseTable.MAX_LEASES);
+        gauge(() -> leases, "paxoskv.leases", "Number of leases", LeaseKeeper::leases);
+        gauge(() -> leases, "paxoskv.leases.limit", "Maximum number of leases", _ -> LeaseTable.MAX_LEASES);
         FunctionCounter.builder("paxoskv.leases.expired", leases, LeaseKeeper::expired)
-                .description("Leases that expired")
+                .description("Leases that have expired since this node started")
                 .register(registry);
     }
 
@@ -187,11 +196,19 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     void data(ReplicatedStore store, Supplier<DataMemory> memory) {
         new FollowMetrics(registry, store).register();
         new SessionMetrics(registry, store).register();
-        gauge(() -> store, "paxoskv.keys", "Keys", _ -> ofView(store, ReadView::size));
-        gauge(() -> store, "paxoskv.read.views", "Views that readers hold", _ -> ofView(store, ReadView::heldViews));
-        gauge(memory, "paxoskv.memory.index.bytes", "Heap for the index of all keys", DataMemory::indexBytes);
-        gauge(memory, "paxoskv.memory.leases.bytes", "Heap for the leases", DataMemory::leaseBytes);
-        gauge(memory, "paxoskv.memory.limit.bytes", "Limit for the index and the leases", DataMemory::limitBytes);
+        gauge(() -> store, "paxoskv.keys", "Number of keys", _ -> ofView(store, ReadView::size));
+        gauge(
+                () -> store,
+                "paxoskv.read.views",
+                "Views of the store that reads, watchers and snapshots hold open",
+                _ -> ofView(store, ReadView::heldViews));
+        gauge(memory, "paxoskv.memory.index.bytes", "Estimated heap for the index of all keys", DataMemory::indexBytes);
+        gauge(memory, "paxoskv.memory.leases.bytes", "Estimated heap for the leases", DataMemory::leaseBytes);
+        gauge(
+                memory,
+                "paxoskv.memory.limit.bytes",
+                "Limit for the sum of paxoskv_memory_index_bytes and paxoskv_memory_leases_bytes",
+                DataMemory::limitBytes);
     }
 
     /** Not a number while the state cannot be read. */
@@ -204,18 +221,31 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     /** Registers the metrics of the watchers. */
     void watchers(Watches watches) {
-        gauge(() -> watches, "paxoskv.watch.clients", "Clients with watchers", Watches::clients);
-        gauge(() -> watches, "paxoskv.watchers", "Watchers", Watches::watchers);
-        gauge(() -> watches, "paxoskv.watchers.lagging", "Watchers that read older changes", Watches::watchersBehind);
-        gauge(() -> watches, "paxoskv.watch.backlog.bytes", "Events that wait for clients", Watches::backlogBytes);
+        gauge(
+                () -> watches,
+                "paxoskv.watch.clients",
+                "gRPC streams and HTTP requests that have watchers",
+                Watches::clients);
+        gauge(() -> watches, "paxoskv.watchers", "Number of watchers on this node", Watches::watchers);
+        gauge(
+                () -> watches,
+                "paxoskv.watchers.lagging",
+                "Watchers that read older changes from the store, or whose client does not read",
+                Watches::watchersBehind);
+        gauge(
+                () -> watches,
+                "paxoskv.watch.backlog.bytes",
+                "Size of the events that wait to be sent, for all clients together",
+                Watches::backlogBytes);
         FunctionCounter.builder("paxoskv.watch.events", watches, Watches::eventsSent)
                 .description("Events sent to watchers")
                 .register(registry);
         FunctionCounter.builder("paxoskv.watch.evictions", watches, Watches::evictions)
-                .description("Times that a stream's waiting events were dropped for lack of memory")
+                .description("Times that the queued events of a stream were dropped, because the memory"
+                        + " for events was full")
                 .register(registry);
         FunctionCounter.builder("paxoskv.watchers.canceled", watches, Watches::canceled)
-                .description("Watchers canceled by this node")
+                .description("Watchers that this node canceled, mostly because their next revision was compacted")
                 .register(registry);
     }
 
@@ -231,8 +261,9 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                 "1 while the volume of this node is too full for the log",
                 each -> each.state() == State.STALLED ? 1 : 0);
         gauge(space, "paxoskv.space.free.bytes", "Free space on the volume", each -> (double) each.freeBytes());
-        gauge(space, "paxoskv.space.used.bytes", "Size of the data", each -> (double) each.usedBytes());
-        gauge(space, "paxoskv.space.quota.bytes", "Limit for the size of the data", each -> (double) each.quotaBytes());
+        gauge(space, "paxoskv.space.used.bytes", "Size of the data on the volume", each -> (double) each.usedBytes());
+        gauge(space, "paxoskv.space.quota.bytes", "Limit for paxoskv_space_used_bytes", each ->
+                (double) each.quotaBytes());
         gauge(
                 space,
                 "paxoskv.space.reserve.bytes",
@@ -269,25 +300,29 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     @Override
     public void fellBack(String what) {
         LOG.warnf("using an older checkpoint and replaying more of the journal: %s", what);
-        countEvent("paxoskv.checkpoint.fallbacks");
+        countEvent(
+                "paxoskv.checkpoint.fallbacks",
+                "Starts that used an older checkpoint, because the newest one was incomplete");
     }
 
     @Override
     public void damaged(long slot) {
         LOG.warnf("log entry %d is damaged on this node's disk; fetching it from another member", slot);
-        countEvent("paxoskv.log.damaged");
+        countEvent("paxoskv.log.damaged", "Damaged log entries that this node fetched again from another member");
     }
 
     @Override
     public void stateDamaged(String what) {
         LOG.errorf("The stored data of this node is damaged: %s", what);
-        countEvent("paxoskv.state.damaged");
+        countEvent("paxoskv.state.damaged", "Times that this node found its stored data damaged");
     }
 
     @Override
     public void stateRepaired() {
         LOG.info("Replaced the damaged data with a copy from another member");
-        countEvent("paxoskv.state.repaired");
+        countEvent(
+                "paxoskv.state.repaired",
+                "Times that this node replaced its damaged data with a copy from another member");
     }
 
     @Override
@@ -300,7 +335,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
         } else {
             LOG.warnf("%s is damaged near byte %d. Check the disk", file, position);
         }
-        countEvent("paxoskv.file.damaged");
+        countEvent("paxoskv.file.damaged", "Damaged parts of files that a start or a scrub found");
     }
 
     /** This member has hashed its keys and values for a comparison. */
@@ -315,11 +350,17 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     @Override
     public void installed(long slot) {
-        countEvent("paxoskv.snapshots.installed");
+        countEvent(
+                "paxoskv.snapshots.installed",
+                "Snapshots that this node installed from other members, because it lagged too far behind");
     }
 
     void diverged(MemberId member) {
-        countEvent("paxoskv.state.diverged", "peer", member.toString());
+        countEvent(
+                "paxoskv.state.diverged",
+                "Times that the data of another member differed from that of this node",
+                "peer",
+                member.toString());
     }
 
     /** Counts each new leader once. A candidate is none yet. A leader that steps down first follows its own ballot. */
@@ -373,7 +414,8 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                                             .isPresent()
                                     ? 1
                                     : 0)
-                    .description("1 while this node serves no clients for this reason")
+                    .description(
+                            "1 while this node is excluded from its cluster for this reason, and serves no clients")
                     .tag("reason", cause.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
@@ -381,14 +423,19 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     @Override
     public void rejected(Exclusion.Cause cause) {
-        registry.counter("paxoskv.peer.rejected", "reason", cause.name().toLowerCase(Locale.ROOT))
+        counter(
+                        "paxoskv.peer.rejected",
+                        "Rejected calls of nodes that run on a copied or rolled-back data directory of a member",
+                        "reason",
+                        cause.name().toLowerCase(Locale.ROOT))
                 .increment();
     }
 
     @Override
     public void dropped(MemberId to, Drop reason, int messages) {
-        registry.counter(
+        counter(
                         "paxoskv.peer.dropped.messages",
+                        "Messages to another member that this node dropped",
                         "peer",
                         to.toString(),
                         "reason",
@@ -401,7 +448,12 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     @Override
     public void connected(MemberId to) {
-        registry.counter("paxoskv.peer.connections", "peer", to.toString()).increment();
+        counter(
+                        "paxoskv.peer.connections",
+                        "Streams that this node has opened to another member",
+                        "peer",
+                        to.toString())
+                .increment();
         Counter.builder("paxoskv.peer.connects")
                 .description("Deprecated: use paxoskv_peer_connections_total")
                 .tag("peer", to.toString())
@@ -411,7 +463,11 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
 
     @Override
     public void roundTrip(MemberId to, long nanos) {
-        registry.timer("paxoskv.peer.round.trip", "peer", to.toString()).record(nanos, TimeUnit.NANOSECONDS);
+        Timer.builder("paxoskv.peer.round.trip")
+                .description("Round-trip time of probes to another member")
+                .tag("peer", to.toString())
+                .register(registry)
+                .record(nanos, TimeUnit.NANOSECONDS);
         etcd.roundTrip(to.value(), nanos);
         vitals.roundTrip(to, nanos);
     }

@@ -15,13 +15,16 @@ record SessionMetrics(MeterRegistry registry, ReplicatedStore store) {
         gauge("paxoskv.client.sessions", "Open client sessions", ClientSessionTable::size);
         gauge(
                 "paxoskv.client.sessions.bytes",
-                "Heap for the client sessions and their results",
+                "Estimated heap for the client sessions and their results; a part of paxoskv_memory_leases_bytes",
                 ClientSessionTable::bytes);
         counter(
                 "paxoskv.client.sessions.evicted",
-                "Client sessions that a limit has ended",
+                "Client sessions that were ended because a limit was reached",
                 ClientSessionTable::evicted);
-        counter("paxoskv.client.sessions.retries", "Retries that got a stored result", ClientSessionTable::repeated);
+        counter(
+                "paxoskv.client.sessions.retries",
+                "Retried writes that got a stored result, through any member",
+                ClientSessionTable::repeated);
     }
 
     private void gauge(String name, String description, ToDoubleFunction<ClientSessionTable> value) {

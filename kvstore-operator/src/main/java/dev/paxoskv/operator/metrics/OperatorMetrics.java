@@ -11,6 +11,7 @@ import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.javaoperatorsdk.operator.api.reconciler.RetryInfo;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -94,12 +95,11 @@ public final class OperatorMetrics implements Metrics {
     public void reconciled(Action action, Outcome outcome) {
         countReconciliation(CLUSTERS, reconciliationResult(action, outcome));
         if (outcome.result() != Outcome.Result.NOTHING) {
-            meters.counter(
-                            PREFIX + "actions",
-                            "action",
-                            action.getClass().getSimpleName(),
-                            "result",
-                            outcome.result().name().toLowerCase(Locale.ROOT))
+            Counter.builder(PREFIX + "actions")
+                    .description("Attempts to change a cluster, with the result done, outdated or rejected")
+                    .tag("action", action.getClass().getSimpleName())
+                    .tag("result", outcome.result().name().toLowerCase(Locale.ROOT))
+                    .register(meters)
                     .increment();
         }
     }
@@ -126,7 +126,10 @@ public final class OperatorMetrics implements Metrics {
     }
 
     private void countReconciliation(String controller, String result) {
-        meters.counter(PREFIX + "reconciles", "controller", controller, "result", result)
+        Counter.builder(PREFIX + "reconciles")
+                .description("Reconciliations")
+                .tags("controller", controller, "result", result)
+                .register(meters)
                 .increment();
     }
 
@@ -173,7 +176,9 @@ public final class OperatorMetrics implements Metrics {
                 LATEST_RESTORABLE,
                 latest.getEpochSecond(),
                 value -> Gauge.builder(PREFIX + LATEST_RESTORABLE, value, AtomicLong::doubleValue)
-                        .description("Time of the latest restorable point of the archive, in seconds since 1970")
+                        .description(
+                                "Latest time that the archive can restore, in seconds since 1970. If it can restore"
+                                        + " nothing yet, the time when it was turned on")
                         .baseUnit("seconds")
                         .tags(tags(cluster))
                         .register(meters));
@@ -216,7 +221,10 @@ public final class OperatorMetrics implements Metrics {
 
     /** Counts a backup that has ended. */
     public void backup(boolean succeeded) {
-        meters.counter(PREFIX + "backups", "result", succeeded ? "saved" : "failed")
+        Counter.builder(PREFIX + "backups")
+                .description("Completed backups, with the result saved or failed")
+                .tag("result", succeeded ? "saved" : "failed")
+                .register(meters)
                 .increment();
     }
 
@@ -230,13 +238,15 @@ public final class OperatorMetrics implements Metrics {
         setTime(
                 schedule,
                 "schedule.last.success.timestamp",
-                "Time of the latest successful backup of the schedule, in seconds since 1970",
+                "Time of the latest successful backup of the schedule, in seconds since 1970. Before the first one,"
+                        + " the time when the schedule was created",
                 lastSuccess == null ? created : lastSuccess);
         if (lastSuccess != null) {
             setTime(
                     schedule,
                     "schedule.last.success",
-                    "Deprecated: use paxoskv_operator_schedule_last_success_timestamp_seconds",
+                    "Deprecated: use paxoskv_operator_schedule_last_success_timestamp_seconds. This metric exists"
+                            + " only after the first successful backup",
                     lastSuccess);
         }
     }

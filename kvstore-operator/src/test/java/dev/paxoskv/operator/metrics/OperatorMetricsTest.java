@@ -3,8 +3,8 @@ package dev.paxoskv.operator.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.operator.act.Outcome;
+import dev.paxoskv.operator.manifests.Golden;
 import dev.paxoskv.operator.plan.Action;
-import dev.paxoskv.operator.plan.Changes;
 import dev.paxoskv.operator.released.Releases;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -15,9 +15,6 @@ import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -26,11 +23,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Tests the scraped metrics, and their reference documentation. */
+/** Tests the scraped metrics, and generates their reference. */
 @SuppressWarnings("deprecation") // This version of Quarkus uses the deprecated registry.
 class OperatorMetricsTest {
 
-    private static final Path REFERENCE = Path.of("..", "src-docs", "reference", "operator-metrics.md");
     private static final String CREATED = "1970-01-01T00:01:00Z";
     private static final ResourceID DEMO = new ResourceID("demo", "shop");
     private static final Map<String, Object> CLUSTERS = Map.of(Constants.CONTROLLER_NAME, OperatorMetrics.CLUSTERS);
@@ -117,8 +113,7 @@ class OperatorMetricsTest {
         return meters.get("paxoskv.operator." + name).gauge().value();
     }
 
-    @Test
-    void keepsReleasedMetricsWithTheirTypesAndLabels() throws Exception {
+    private void registerAllMeters() throws Exception {
         metrics.reconciled(new Action.CreateSet(1), Outcome.rejected("no"));
         begin(DEMO);
         metrics.cluster(DEMO, List.of(condition("Ready", "True")));
@@ -135,6 +130,17 @@ class OperatorMetricsTest {
                 resource(DEMO), null, Map.of(Constants.CONTROLLER_NAME, OperatorMetrics.SCHEDULES));
         metrics.schedule(DEMO, CREATED, CREATED);
         assertThat(metrics.timeControllerExecution(new Execution())).isEqualTo("done");
+    }
+
+    @Test
+    void referenceIsCurrent() throws Exception {
+        registerAllMeters();
+        Golden.check(Golden.path("src-docs/reference/operator-metrics.md"), MetricsPage.render(meters));
+    }
+
+    @Test
+    void keepsReleasedMetricsWithTheirTypesAndLabels() throws Exception {
+        registerAllMeters();
         Set<String> names = new TreeSet<>();
         for (var family : Collections.list(meters.getPrometheusRegistry().metricFamilySamples())) {
             String type = family.type.name().toLowerCase(Locale.ROOT);
@@ -165,36 +171,6 @@ class OperatorMetricsTest {
                 .filter(line -> line.contains("condition=\"" + condition + "\""))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    @Test
-    void referenceDocumentsAllMetrics() throws Exception {
-        metrics.setActing(true);
-        metrics.reconciled(new Action.CreateSet(1), Outcome.rejected("no"));
-        begin(DEMO);
-        metrics.cluster(DEMO, List.of(condition("Ready", "True")));
-        metrics.archive(
-                DEMO,
-                List.of(condition("Archived", "False")
-                        .edit()
-                        .withReason("ArchiverDown")
-                        .withLastTransitionTime(CREATED)
-                        .build()),
-                null);
-        assertThat(metrics.timeControllerExecution(new Execution())).isEqualTo("done");
-        String page = Files.readString(REFERENCE);
-        assertThat(meters.scrape().lines().filter(line -> line.startsWith("# TYPE ")))
-                .map(line -> line.split(" ", -1)[2].replaceFirst("_max$", ""))
-                .isNotEmpty()
-                .allSatisfy(name -> assertThat(page).contains("`" + name + "`"));
-    }
-
-    @Test
-    void referenceDocumentsAllActions() throws IOException {
-        String page = Files.readString(REFERENCE);
-        assertThat(Changes.names())
-                .isNotEmpty()
-                .allSatisfy(name -> assertThat(page).contains("`" + name + "`"));
     }
 
     private static final class Execution implements ControllerExecution<String> {

@@ -60,11 +60,12 @@ public final class RequestMetrics {
     /** Registers the gauges of something that the clients of a port share. */
     public void budget(String port, String name, LongSupplier used, LongSupplier limit) {
         Gauge.builder("paxoskv.budget.used", used::getAsLong)
-                .description("What the clients of a port use of a budget")
+                .description("Current use of a resource that the clients of a port share")
                 .tags("port", port, "budget", name)
                 .register(registry);
         Gauge.builder("paxoskv.budget.limit", limit::getAsLong)
-                .description("The size of a budget that the clients of a port share")
+                .description("Limit for paxoskv_budget_used. A limit in bytes includes the memory for data"
+                        + " that arrives before the node can slow its sender down")
                 .tags("port", port, "budget", name)
                 .register(registry);
     }
@@ -97,17 +98,17 @@ public final class RequestMetrics {
 
     /** The outcome of a request. */
     public enum Outcome {
-        /** Success. */
+        /** The request succeeded. */
         OK,
-        /** The request was rejected: malformed, or in conflict with the state of the store. */
+        /** The request was malformed, not permitted, or in conflict with the state of the store. */
         REJECTED,
         /** The cluster could not serve the request, which had no effect. */
         UNAVAILABLE,
-        /** The request timed out, and may have taken effect. */
+        /** The request has no result, for example after a timeout, and may have taken effect. */
         UNKNOWN,
-        /** The client canceled the request. */
+        /** The client canceled the request before it had a result. */
         CANCELED,
-        /** A bug. */
+        /** The request failed because of a bug, which the node's log shows. */
         FAILED
     }
 
