@@ -1985,7 +1985,7 @@ spec:
                       description: The last log index that the member has applied.
                       type: string
                     excluded:
-                      description: "Why the member is out: rolled_back, diverged, files_missing, second_cluster or other_address."
+                      description: "Why the member is excluded: rolled_back, diverged, files_missing, second_cluster or other_address."
                       type: string
                     memberId:
                       description: "The id of the member, 16 hex digits."

@@ -37,7 +37,7 @@ def follow_the_status(site: Site) -> Json:
     store.paxoskv("put", "key", "after the copy")
     with without_pod(store):
         site.on_node(node, "sh", "-ec", 'rm -r "$0"/*; cp -a "$0.old/." "$0"; rm -r "$0.old"', directory)
-    store.await_condition("Stalled", "MemberExcluded", naming=f"{POD} is out as rolled_back")
+    store.await_condition("Stalled", "MemberExcluded", naming=f"{POD} is excluded as rolled_back")
 
     store.kube.run("sh", "-c", condition_of(store.resource(), "Stalled")["message"].split("run: ")[1])
     replaced_after = store.await_ready()

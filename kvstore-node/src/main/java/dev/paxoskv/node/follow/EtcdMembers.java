@@ -162,7 +162,7 @@ final class EtcdMembers implements AutoCloseable {
         boolean listens = ports.contains(Port.OPEN) || listens(urls(member.getClientUrlsList()), probes);
         String text = listens
                 ? "it probably runs, because one of its ports accepts connections"
-                : "its peer port is out of reach from here";
+                : "its peer port is unreachable from here";
         return Optional.of(new Doubt(member.getId(), listens, describe(member, text)));
     }
 

@@ -111,7 +111,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 .forEach(member -> found.add("cannot observe etcd's " + member
                         + ". Add it to --source, or add --assume-stopped if it has stopped"));
         if (!isExternal && survey.getMembersList().stream().anyMatch(member -> member.getOwnUrlsCount() == 0)) {
-            warn("a peer port of etcd is out of reach, so nothing can prove its stop."
+            warn("a peer port of etcd is unreachable, so this command cannot verify that etcd stops."
                     + " If the switch stops etcd, add --assume-stopped");
         } else if (!isExternal && !settings.stop().isAssumed()) {
             progress.accept("if --switch removes etcd's pods or machines, it needs --assume-stopped");

@@ -267,7 +267,7 @@ public record ClusterStatus(
                     "critical",
                     id,
                     conflict,
-                    "Each side may have the only copy of some writes, so keep all data directories. Run paxoskv diagnose with all endpoints, and follow the advice of the nodes that are out.");
+                    "Each side may have the only copy of some writes, so keep all data directories. Run paxoskv diagnose with all endpoints, and follow the advice of the excluded nodes.");
         }
         return alarm(
                 member,

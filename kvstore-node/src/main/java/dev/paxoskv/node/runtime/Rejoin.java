@@ -142,7 +142,7 @@ final class Rejoin {
     void restartFor(String address, Consumer<String> stop) {
         if (!ending.getAndSet(true)) {
             stop.accept(
-                    "the recovered cluster at " + address + " has kept a place for this node. Start it again with the"
+                    "the recovered cluster at " + address + " expects this node as a member. Start it again with the"
                             + " same options: it then sets its data aside, and joins");
         }
     }

@@ -63,7 +63,7 @@ public final class PlacementKeeper {
                     ? tell(seen, ordinal, wanted(node, Objects.requireNonNullElse(zone, ""), preferred))
                     : Reply.DONE;
             if (!reply.done()) {
-                rejected = "cannot place " + name + ": " + reply.text();
+                rejected = "cannot set the zone, host and leader priority of " + name + ": " + reply.text();
             }
         }
         return new Places(places, unreadable, rejected);

@@ -59,7 +59,7 @@ final class Rolling {
         Exclusion cause = pod.exclusion();
         return cause == null
                 ? Objects.requireNonNullElse(pod.trouble(), "Kubernetes reports no reason")
-                : "it is out as " + cause.text();
+                : "it is excluded as " + cause.text();
     }
 
     private static Action stalledBy(String cause) {

@@ -47,7 +47,7 @@ final class VolumeComparison {
                 .count();
         if (!intact.isEmpty() && present >= majority && !now.isCopy()) {
             return Recovering.unnecessary(
-                    "the volumes of a majority of the members are whole, so nothing is lost: " + findings());
+                    "the volumes of a majority of the members are intact, so nothing is lost: " + findings());
         }
         if (readings.stream().anyMatch(job -> job.content() == null)) {
             return new Stop(
@@ -129,7 +129,7 @@ final class VolumeComparison {
                                 : "has data up to log index " + content.lastSlot()
                                         + (content.removed() ? ", of a removed member" : "")
                                         + exclusion(job.ordinal(), content)
-                                                .map(cause -> ", and is out as " + cause.text())
+                                                .map(cause -> ", and is excluded as " + cause.text())
                                                 .orElse("");
         return "the volume of " + now.name(job.ordinal()) + " " + text;
     }

@@ -281,7 +281,7 @@ public final class Conditions {
                     "Encrypted",
                     false,
                     "PeersUnprotected",
-                    "whoever reaches the peer port can read and change all data: remove peer-tls.enabled and"
+                    "anyone who reaches the peer port can read and change all data: remove peer-tls.enabled and"
                             + " peer-tls.self-signed from spec.config and spec.jvmOptions");
         }
         if (!accepts(tls.desired())) {

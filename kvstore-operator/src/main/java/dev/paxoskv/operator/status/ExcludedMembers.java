@@ -55,7 +55,8 @@ final class ExcludedMembers {
     }
 
     /** Null if the member is not out. */
-    @Nullable String causeOf(int ordinal) {
+    @Nullable
+    String causeOf(int ordinal) {
         Exclusion cause = causes.get(ordinal);
         return cause == null ? null : cause.text();
     }
@@ -66,7 +67,7 @@ final class ExcludedMembers {
             return Optional.empty();
         }
         String members = causes.entrySet().stream()
-                .map(out -> Names.pod(name, out.getKey()) + " is out as "
+                .map(out -> Names.pod(name, out.getKey()) + " is excluded as "
                         + out.getValue().text() + ": " + meaning(out.getValue()))
                 .collect(Collectors.joining("; "));
         return Optional.of(Problem.stalling(Reason.MemberExcluded, members + ". " + remedy())

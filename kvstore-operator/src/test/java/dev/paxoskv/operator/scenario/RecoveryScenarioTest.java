@@ -245,7 +245,7 @@ class RecoveryScenarioTest {
         world.until("no quorum", () -> world.has("Available", "False", "QuorumLost"));
         world.requestRecovery("demo-1", true);
         world.until("the request is removed", this::isRequestRemoved);
-        assertThat(removalReason()).contains("the volumes of a majority of the members are whole");
+        assertThat(removalReason()).contains("the volumes of a majority of the members are intact");
         world.nodes.failing = false;
         world.until("pods", () -> world.podUids().size() == 3);
         world.kubelet.killPod(0);

@@ -100,7 +100,7 @@ class StalledConditionTest {
     void remedyForAMemberThatIsOutDependsOnTheQuorum() {
         sample.out(2, Exclusion.ROLLED_BACK, State.YOUNG);
         assertThat(stalled(WAIT))
-                .startsWith("MemberExcluded: demo-2 is out as rolled_back")
+                .startsWith("MemberExcluded: demo-2 is excluded as rolled_back")
                 .containsSubsequence("Retain", "&& kubectl -n shop delete pvc data-demo-2");
         sample.quorum = false;
         assertThat(stalled(WAIT))

@@ -11,7 +11,7 @@ public enum Limit {
     WATCHERS("there are too many watchers"),
     REQUEST_BYTES("the memory for arriving requests is full"),
     UNREAD_BYTES("the memory for answers that clients have not read is full"),
-    QUEUE_BYTES("the memory for requests that wait for their turn is full"),
+    QUEUE_BYTES("the memory for queued requests is full"),
     NO_PROGRESS("the node has finished no work of this kind for too long"),
     CLASS("a class is over the limit that an administrator has set"),
     LOG_QUEUE("too many requests wait for the log"),

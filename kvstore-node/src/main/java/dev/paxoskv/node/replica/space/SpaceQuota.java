@@ -235,7 +235,7 @@ public final class SpaceQuota implements SpaceExchange {
             return;
         }
         switch (next.state()) {
-            case OK -> LOG.infof("there is room for more data again: %s", text(next));
+            case OK -> LOG.infof("there is space for more data again: %s", text(next));
             case NO_SPACE -> LOG.warnf("no space for more data: %s", lacksMemory ? advice(memory) : advice(next));
             case STALLED ->
                 LOG.errorf(

@@ -66,7 +66,7 @@ public final class Advice {
     /** Tells the other members why a replaced one rejects them. */
     public static String withholdsVotes(MemberId member) {
         return "member " + member
-                + " has stopped voting, because another cluster has taken the place of this one. Its log names that cluster";
+                + " has stopped voting, because another cluster has replaced this one. Its log names that cluster";
     }
 
     /** Explains a removal to the removed member. */
@@ -83,18 +83,18 @@ public final class Advice {
     static String unconfirmed(MemberId member, Collection<MemberId> others, long slot) {
         return difference(member, others) + ". No majority has confirmed this node's data at log index " + slot
                 + ". It may be right, so start all members. Only if others then serve and this node"
-                + " stays out, " + replace(member) + UNDER_OPERATOR;
+                + " is still excluded, " + replace(member) + UNDER_OPERATOR;
     }
 
     static String wrongContent(MemberId member, long revision) {
         return factOfWrongContent(member, revision)
                 + ". Check the memory and the disk of its machine, and restart the node, which then reads its data again."
-                + " If it stays out, " + replace(member) + UNDER_OPERATOR;
+                + " If it is still excluded, " + replace(member) + UNDER_OPERATOR;
     }
 
     static String outvoted(MemberId member, Collection<MemberId> others, long slot) {
         return difference(member, others) + ". A majority contradicts this node's data at log index " + slot
-                + ". If this node stays out, " + replace(member) + UNDER_OPERATOR;
+                + ". If this node stays excluded, " + replace(member) + UNDER_OPERATOR;
     }
 
     static String founded(String address, ClusterId cluster, Member lost) {
@@ -124,7 +124,7 @@ public final class Advice {
 
     static String replaced(String address, ClusterId cluster, boolean isInvited) {
         String joining = isInvited
-                ? ". This node joins it by itself when it starts while that one serves. If its place there is gone,"
+                ? ". This node joins it by itself when it starts while that one serves. If that cluster does not expect it any more,"
                 : ". To join that one,";
         return "this node belongs to a second cluster, and rejects requests: an administrator has replaced its cluster"
                 + " with cluster " + cluster + " at " + address + joining + " stop this node, " + REJOIN + "."
