@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -51,7 +52,9 @@ final class PageTemplate {
         List<String> keys =
                 rows.keySet().stream().filter(key -> key.matches(pattern)).toList();
         assertThat(keys).as("rows for %s", wanted).isNotEmpty();
-        return keys.stream().map(rows::remove).toList();
+        return keys.stream()
+                .map(key -> Objects.requireNonNull(rows.remove(key)))
+                .toList();
     }
 
     /** Returns names as a list of code spans. */
