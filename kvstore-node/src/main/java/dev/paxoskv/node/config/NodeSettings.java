@@ -650,7 +650,7 @@ public interface NodeSettings {
         long scrubBytesPerSecond();
 
         /**
-         * The time between two comparisons of the members' stored data. The cluster uses the shortest interval of all
+         * The pause between two comparisons of the members' stored data. The cluster uses the shortest interval of all
          * members. With {@code 0}, this node schedules no comparison, but takes part in those of other members.
          */
         @WithDefault("6h")
