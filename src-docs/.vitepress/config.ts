@@ -2,8 +2,11 @@
 import { slug } from 'github-slugger';
 import { defineConfig } from 'vitepress';
 import { drawDiagrams, rewriteLinks } from './markdown';
+import { search } from './search';
 import { sidebar } from './sidebar';
 import { repositoryUrl, version } from './sources';
+
+const contributors = sidebar('src-docs/internals/README.md');
 
 export default defineConfig({
   title: `PaxosKV ${version}`,
@@ -24,36 +27,15 @@ export default defineConfig({
     nav: [
       { text: 'Contents', link: '/src-docs/README' },
       { text: 'Troubleshooting', link: '/src-docs/operations/troubleshooting' },
+      { text: 'For contributors', link: '/src-docs/internals/README' },
       { text: 'Source', link: repositoryUrl },
     ],
-    sidebar: sidebar(),
-    outline: [2, 3],
-    search: {
-      provider: 'local',
-      options: {
-        detailedView: true,
-        miniSearch: {
-          searchOptions: {
-            // Of a pasted line, only the start of the message counts: not the fields of gRPC, REST or a log before it.
-            tokenize: (query: string): string[] =>
-              query
-                .replace(/^.*(desc = |"detail":|(WARN|ERROR) +\[.*?\])/, '')
-                .replace(/(https?:\/\/)?\d+(\.\d+){3}:\d+/g, '')
-                .split(/[\s\p{P}]+/u)
-                .filter(Boolean)
-                .slice(0, 24),
-            // Only the last word may be unfinished. Otherwise the word "a" would match most others.
-            prefix: (_word: string, index: number, words: string[]): boolean => index === words.length - 1,
-            // A pasted error should find its remedy before the reference, and before headings that share one of its words.
-            boost: { title: 1.5, text: 1, titles: 0.5 },
-            boostDocument: (url: string): number => {
-              if (url.includes('/troubleshooting.')) return 2;
-              if (url.includes('/kubernetes-troubleshooting.')) return 1.5;
-              return /internals|changelog/.test(url) ? 0.6 : 1;
-            },
-          },
-        },
-      },
+    sidebar: {
+      '/': sidebar('src-docs/README.md'),
+      '/src-docs/internals/': contributors,
+      '/src-docs/contributing': contributors,
     },
+    outline: [2, 3],
+    search,
   },
 });
