@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks guarantees of the README on real processes. The tests share one cluster, because its start takes most of their time. Each
+ * Checks the documented guarantees on real processes. The tests share one cluster, because its start takes most of their time. Each
  * also runs alone; their order puts those last that leave the least of the cluster.
  */
 @Tag("ci")

@@ -14,18 +14,21 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.annotation.Testable;
 
-/** Checks that the table in {@code testing.md} gives each guarantee of the README tests that run before a merge. */
+/** Checks that the table in {@code testing.md} gives each documented guarantee tests that run before a merge. */
 class GuaranteeTableTest {
     private static final Pattern GUARANTEE = Pattern.compile("(?m)^- \\**([^.]+)\\.");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (?!guarantee )([^|]+) \\|.*\\| ([^|]*)\\|$");
     private static final Pattern TEST = Pattern.compile("`([\\w.]+)#(\\w+)`");
 
-    @Test
-    void hasEachGuaranteeAndTheCutOver() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "src-docs/concepts/overview.md"})
+    void hasEachGuaranteeAndTheCutOver(String page) throws IOException {
         List<String> guarantees = GUARANTEE
-                .matcher(section("README.md"))
+                .matcher(section(page))
                 .results()
                 .map(each -> each.group(1))
                 .toList();
