@@ -10,13 +10,13 @@ finish_page() {
   value=$(command paxoskv get shop/tax) || true
   deploy/local/down --data data/undo
   delete_data
-  [[ $value = 19 && $log = *$'\t3\troot\tdelete'* ]] || exit 1
+  [[ $value = 19 && $log = *$'\t11\troot\tdelete'* ]] || exit 1
 }
 
-# A reader types more slowly than the archiver works.
+# A reader types more slowly than the archiver works. The archiver is the only background job.
 paxoskv() {
   case "$1 $2" in
-    "put "*) until command paxoskv archive status data/undo-archive; do sleep 0.1; done ;;
+    "del "*) [ -z "$(jobs -p)" ] || until command paxoskv archive status data/undo-archive; do sleep 0.1; done ;;
     "archive log") until [[ $(command paxoskv "$@") = *delete* ]]; do sleep 0.1; done ;;
   esac
   command paxoskv "$@"
