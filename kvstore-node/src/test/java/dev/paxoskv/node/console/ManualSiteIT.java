@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +31,7 @@ import org.openqa.selenium.Keys;
 class ManualSiteIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern LINKED_PAGE = Pattern.compile("]\\((\\w[^):#]*)\\.md");
+    private static final Pattern DIAGRAM = Pattern.compile("(?m)^ *```mermaid");
 
     private static final String PASTE = "document.execCommand('insertText', false, arguments[0])";
 
@@ -114,17 +116,41 @@ class ManualSiteIT {
         return browser.evaluate(script, selector).lines().toList();
     }
 
-    @ParameterizedTest
-    @CsvFileSource(resources = "/documentation/outages.txt", delimiter = '|')
-    void firstResultForAPrintedErrorHasItsRemedy(String error, String remedy) {
+    private void search(String words) {
         open("/");
         // The button is there before its script, and the field remembers the last search.
         browser.await("the search is open", () -> {
             browser.evaluate("sessionStorage.clear(); document.querySelector('#local-search button').click()");
             return browser.count("#localsearch-input:focus") == 1;
         });
-        browser.evaluate(PASTE, error);
+        browser.evaluate(PASTE, words);
         browser.await("there is a result", () -> browser.count(".result.selected") == 1);
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/documentation/tasks.txt", delimiter = '|')
+    void guideForATaskIsAmongTheFirstThreeResults(String task, String guide) {
+        search(task);
+
+        assertThat(links("a.result").stream().limit(3)).anyMatch(link -> link.contains(guide));
+    }
+
+    @Test
+    void contributorsHaveTheirOwnSidebarAndAreNotSearched() {
+        search("ballot promise acceptor");
+        assertThat(links("a.result, .VPSidebar a"))
+                .filteredOn(link -> link.contains("/internals/"))
+                .containsExactly("/src-docs/internals/README.html");
+
+        open("/src-docs/internals/README.html");
+        browser.click(".VPSidebar a", "Architecture");
+        browser.awaitText("h1", "Architecture");
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/documentation/outages.txt", delimiter = '|')
+    void firstResultForAPrintedErrorHasItsRemedy(String error, String remedy) {
+        search(error);
         browser.press("#localsearch-input", Keys.ENTER);
 
         browser.await(
@@ -158,10 +184,23 @@ class ManualSiteIT {
     }
 
     @Test
-    void architectureHasDiagramsAndLinksToTheCode() {
+    void eachDiagramIsDrawn() throws IOException {
+        try (Stream<Path> files = Files.walk(ROOT.resolve("src-docs"))) {
+            for (Path page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                long diagrams = DIAGRAM.matcher(Files.readString(page)).results().count();
+                if (diagrams > 0) {
+                    open("/" + ROOT.relativize(page).toString().replace(".md", ".html"));
+                    browser.await(page + " shows its diagrams", () -> browser.count(".diagram > svg") == diagrams);
+                }
+            }
+        }
+    }
+
+    @Test
+    void architectureLinksToTheCode() {
         open("/src-docs/internals/architecture.html");
 
-        browser.await("both diagrams are drawn", () -> browser.count(".diagram svg") == 2);
         assertThat(links("main a[href$='.java']"))
                 .isNotEmpty()
                 .allMatch(link -> link.matches("https://github.com/paxoskv/paxoskv/blob/(main|v[0-9.]+)/kvstore-.*"));
