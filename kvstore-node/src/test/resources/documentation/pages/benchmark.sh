@@ -4,7 +4,9 @@ if command -v etcd > /dev/null; then
 fi
 
 paxoskv() {
-  if [[ "$*" == *:2379* ]] && ! command -v etcd > /dev/null; then
+  if [[ "$1" != bench ]]; then
+    command paxoskv "$@"
+  elif [[ "$*" == *:2379* ]] && ! command -v etcd > /dev/null; then
     echo "etcd is not on the PATH; not run: paxoskv $*"
   else
     command paxoskv "$@" --warmup 0 --operations 100 --keys 100 --timeout 120
