@@ -48,7 +48,7 @@ class FollowingClusterIT {
                 Member second = joining(cluster.member(0))) {
             assertThat(restore(cluster, EtcdSnapshots.in(directory), "--follow", "--bump-revision=1")
                             .errors())
-                    .contains("leave out");
+                    .contains("omit --bump-revision");
             assertThat(restore(cluster, EtcdSnapshots.in(directory), "--follow").exitCode())
                     .isZero();
             Member first = cluster.start().member(0);

@@ -76,7 +76,7 @@ class StallsScenarioTest {
         world.until("no mark", () -> !claim().getMetadata().getAnnotations().containsKey("paxoskv.dev/excluded"));
 
         world.nodes.excluded.put(member, "rolled_back");
-        assertThat(untilStalled("MemberExcluded")).contains("demo-2 is out");
+        assertThat(untilStalled("MemberExcluded")).contains("demo-2 is excluded");
         world.patch("{\"metadata\":{\"annotations\":{\"paxoskv.dev/replace\":\"" + member + "\"}}}");
         world.until("the removal", () -> world.nodes.voters().size() == 2);
         world.restartOperator();
