@@ -65,6 +65,9 @@ tags:
       succeeds. The others get 409, have changed nothing, and need a new token. Every write to any key, over any API, uses
       up the current token. Most programs should therefore use `/api/v1`, whose conditions apply to single keys.
 
+      The key is everything after `/kvstore/`, percent-decoded once. A `+` is a plus sign, and `//` and `..` are part of
+      the key.
+
       Reads are linearizable, and writes wait during a leader change. Every response except the list of keys has the type
       `text/plain; charset=utf-8`, and so do errors. Only a client without a valid login gets JSON, with the same 401 as
       from `/api/v1`.
@@ -1302,7 +1305,7 @@ paths:
                   type: string
                   description: >-
                     The time after which the lease expires unless it is renewed. Give seconds, or a duration such as `5m`.
-                    The node raises it to at least 2 seconds.
+                    A JSON number is accepted too. The node raises the TTL to at least 2 seconds.
                 id:
                   type: string
                   description: The id, if you want to choose it. The default is a random id.
@@ -2454,6 +2457,7 @@ paths:
         - Cluster
       operationId: demoteMember
       summary: Demote a voter to a learner
+      description: If the member is the leader, the cluster transfers the leadership first.
       parameters:
         - $ref: '#/components/parameters/ExpectedEpoch'
       responses:
@@ -3248,7 +3252,7 @@ paths:
       operationId: retireArchiver
       summary: Make this node forget its archiver
       description: >-
-        After you have stopped an archiver for good, send this request to each member to end the alarm about it. It needs
+        After you have stopped an archiver permanently, send this request to each member to end the alarm about it. It needs
         the role `root`.
       responses:
         '204':

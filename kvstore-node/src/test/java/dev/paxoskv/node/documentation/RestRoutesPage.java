@@ -5,6 +5,10 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.paxoskv.node.api.rest.openapi.Document;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -69,12 +73,23 @@ final class RestRoutesPage {
                     if (match.group(1) != null) {
                         replacement = code(match.group(1), routes);
                     } else if (match.group(2) != null) {
-                        replacement = "[%1$s](../%1$s.md)".formatted(match.group(2));
+                        replacement = "[%s](../%s.md)".formatted(title(match.group(2)), match.group(2));
                     } else {
                         replacement = found.equals("<") ? "&lt;" : "<span v-pre>{{</span>";
                     }
                     return Matcher.quoteReplacement(replacement);
                 });
+    }
+
+    /** Returns the title of a page of the manual, without the subtitle after a colon. */
+    private static String title(String page) {
+        try (Stream<String> lines = Files.lines(Path.of("..", "src-docs", page + ".md"))) {
+            String heading =
+                    lines.filter(line -> line.startsWith("# ")).findFirst().orElseThrow();
+            return heading.substring(2).replaceFirst(":.*", "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String code(String text, Set<String> routes) {

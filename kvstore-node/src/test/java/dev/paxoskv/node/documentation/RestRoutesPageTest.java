@@ -39,7 +39,7 @@ class RestRoutesPageTest {
 
     @Test
     void linksRoutesAndPages() {
-        assertThat(RestRoutesPage.markdown("`GET /a/{id}`, `GET /b`, src-docs/support.md.", Set.of("GET /a/{id}")))
-                .isEqualTo("[`GET /a/{id}`](#get-aid), `GET /b`, [support](../support.md).");
+        assertThat(RestRoutesPage.markdown("`GET /a/{id}`, `GET /b`, src-docs/glossary.md.", Set.of("GET /a/{id}")))
+                .isEqualTo("[`GET /a/{id}`](#get-aid), `GET /b`, [Glossary](../glossary.md).");
     }
 }

@@ -34,6 +34,7 @@ import picocli.CommandLine.Command;
             "",
             "The members of a cluster must all be PaxosKV; they cannot mix with etcd.",
             "--print-settings prints the resulting settings, and starts nothing.",
+            "The exit codes are those of 'paxoskv node'.",
             "",
             "Examples:",
             "  paxoskv etcd --data-dir data",

@@ -19,8 +19,8 @@ import picocli.CommandLine.Mixin;
 /** {@code paxoskv member list}: prints the members and their progress as the leader sees it. */
 @Command(name = "list", description = "List the members, as the leader sees them.", footer = """
                 CONNECTED shows whether the leader has heard from the member within an election timeout. LAG is the \
-                number of committed log entries that the member does not have yet. A dash means that the command \
-                could not reach the leader at its announced HTTP address.
+                number of log entries that the leader has committed, but that the member does not know to be \
+                committed yet. A dash means that the command could not reach the leader at its announced HTTP address.
 
                 Examples:
                   paxoskv member list

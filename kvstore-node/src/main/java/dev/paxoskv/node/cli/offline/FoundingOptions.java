@@ -46,7 +46,7 @@ final class FoundingOptions {
             description = "The id of the cluster that the new one replaces, with or without leading zeros, or 'none'."
                     + " If --peer is the address of an old member, spelled as in the old member list, the other"
                     + " old members stop serving when they reach the new node, even if they are a majority."
-                    + " Default: $PAXOSKV_REPLACES. Without both, 'recover' at the address of a member replaces"
+                    + " Default: $PAXOSKV_REPLACES. If neither is set, 'recover' at the address of a member replaces"
                     + " the lost cluster, and any other run replaces none.")
     private @Nullable String replaces;
 
