@@ -978,7 +978,7 @@ paths:
                       properties:
                         yaml:
                           type: string
-                          description: The object, or a comment that says why it cannot be shown
+                          description: The object without its `managedFields`, or a comment that says why it cannot be shown
                         hidden:
                           type: boolean
                           description: Whether the YAML withholds data that can be secret

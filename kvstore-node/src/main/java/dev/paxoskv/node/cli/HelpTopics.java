@@ -11,7 +11,7 @@ final class HelpTopics {
     static final List<String> NAMES = List.of("connection", "decode");
 
     private static final String DECODING = """
-            The YAML has the fields of 'kubectl get -o yaml --show-managed-fields', in the API version in which the \
+            The YAML has the fields of 'kubectl get -o yaml', in the API version in which the \
             object is stored. It lacks what the API server adds when it reads an object: a few defaults, and the \
             'resourceVersion', which is the revision of the key. In a list, a comment before each document names its \
             key or revision. A value that is not a Kubernetes object is printed as a YAML string.
@@ -20,9 +20,9 @@ final class HelpTopics {
             'kubectl.kubernetes.io/last-applied-configuration', appear as '(hidden)'. A diff marks those that differ \
             as '(hidden, changed)'. Other annotations and other kinds are not hidden.
 
-            With -o json or -o yaml, the field 'object' replaces the 'value' of a Kubernetes object. If the object \
-            cannot be shown, the field 'not_decoded' has the reason instead. You cannot combine -o raw with --decode \
-            or --show-secrets.
+            With -o json or -o yaml, the field 'object' replaces the 'value' of a Kubernetes object, and also has its \
+            'managedFields'. If the object cannot be shown, the field 'not_decoded' has the reason instead. You cannot \
+            combine -o raw with --decode or --show-secrets.
 
             Decoding has these limits:
 

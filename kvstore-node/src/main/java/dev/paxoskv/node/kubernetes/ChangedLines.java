@@ -19,7 +19,7 @@ public final class ChangedLines {
     /** Returns lines that each have a line end. Beyond {@link #MAX_EDITS}, all lines count as replaced. */
     public static String between(String before, String after) {
         if (before.equals(after)) {
-            return before.startsWith("#") ? " " + before : " # only the lease or the encoding differs\n";
+            return before.startsWith("#") ? " " + before : " # only the lease, managedFields or encoding differ\n";
         }
         List<String> old = before.lines().toList();
         List<String> current = after.lines().toList();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.input.Visible;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * What the command line and the console show of a Kubernetes object.
  *
  * @param tree a missing node if the object cannot be shown
- * @param yaml the tree, or else the reason as a comment
+ * @param yaml the tree without its {@code managedFields}, as kubectl shows it, or else the reason as a comment
  * @param reason why the object cannot be shown; null if it can
  * @param hidesData whether the view withholds data that the stored bytes would reveal
  */
@@ -60,9 +61,19 @@ public record ObjectView(
                     "the API server has encrypted this object: " + Visible.line(object.encryptionPrefix()), false);
         }
         JsonNode shown = showSecrets ? object.tree() : Secrets.hide(object.tree(), previous);
-        return YamlWriter.write(shown, maxBytes)
+        return YamlWriter.write(withoutManagedFields(shown), maxBytes)
                 .map(yaml -> new ObjectView(shown, yaml, null, !shown.equals(object.tree())))
                 .orElseGet(() -> undecodable(showSecrets));
+    }
+
+    /** The API server rewrites them in most updates, and they are often longer than the rest of the object. */
+    private static JsonNode withoutManagedFields(JsonNode tree) {
+        if (!(tree instanceof ObjectNode object && tree.path("metadata") instanceof ObjectNode metadata)) {
+            return tree;
+        }
+        ObjectNode copy = object.objectNode().setAll(object);
+        copy.putObject("metadata").<ObjectNode>setAll(metadata).remove("managedFields");
+        return copy;
     }
 
     private static ObjectView undecodable(boolean showSecrets) {

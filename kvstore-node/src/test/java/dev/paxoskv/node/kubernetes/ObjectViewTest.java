@@ -38,6 +38,24 @@ class ObjectViewTest {
     }
 
     @Test
+    void onlyTheTreeHasTheManagedFields() {
+        ObjectView view = view("""
+                {"apiVersion": "example.com/v1", "kind": "Widget", "spec": {"managedFields": 1},
+                 "metadata": {"name": "w", "managedFields": [{"manager": "kubectl"}]}}""".getBytes(UTF_8));
+
+        assertThat(view.yaml()).isEqualTo("""
+                apiVersion: example.com/v1
+                kind: Widget
+                metadata:
+                  name: w
+                spec:
+                  managedFields: 1
+                """);
+        assertThat(view.tree().at("/metadata/managedFields/0/manager").asText()).isEqualTo("kubectl");
+        assertThat(view.hidesData()).isFalse();
+    }
+
+    @Test
     void showsTheDataOnRequestAndThatOfOtherKinds() {
         ObjectView revealed = ObjectView.of(List.of(secret("hunter2")), true, LIMIT)
                 .getFirst()
