@@ -42,6 +42,11 @@ public sealed interface ArchiveLocation {
                     ? Optional.of(SnapshotLocation.of(directory))
                     : Optional.empty();
         }
+
+        @Override
+        public String toString() {
+            return directory.toString();
+        }
     }
 
     /**
@@ -66,6 +71,11 @@ public sealed interface ArchiveLocation {
             } catch (IOException _) {
                 return Optional.empty();
             }
+        }
+
+        @Override
+        public String toString() {
+            return "s3://" + bucket + "/" + prefix.replaceFirst("/$", "");
         }
 
         /** The reader of a snapshot needs no permission to list objects. */

@@ -72,7 +72,8 @@ final class Past {
         if (location.snapshot().isEmpty()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "found no snapshot there: check its name and your access. An archive needs a POINT or --undo");
+                    "found no snapshot at " + location + ": check its name and your access. If that is an archive,"
+                            + " also give a POINT or --undo");
         }
         return Backup.END;
     }

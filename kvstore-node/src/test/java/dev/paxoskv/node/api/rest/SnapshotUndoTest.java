@@ -156,7 +156,7 @@ class SnapshotUndoTest extends HttpTestBase {
     @Test
     void saysThatASnapshotIsMissing() {
         assertThat(paxoskv("revert k --snapshot " + directory.resolve("typo")).errors())
-                .contains("found no snapshot");
+                .contains("found no snapshot at " + directory.resolve("typo"));
     }
 
     @Test
