@@ -276,6 +276,15 @@ class NamespaceUndoTest extends HttpTestBase {
     }
 
     @Test
+    void doesNotResumeIntoATerminatingNamespace() {
+        createAndDelete();
+        String resume = interruptAt(LATE);
+        write(SHOP.terminating());
+
+        assertThat(refused(resume, ExitCode.CONFLICT)).contains("still terminating");
+    }
+
+    @Test
     void doesNotResumeAfterAnotherRunOrAnotherDeletion() {
         createAndDelete();
         String early = interruptAt(CHILD);
