@@ -149,8 +149,7 @@ public final class RequestContext {
         attempt = write;
     }
 
-    @Nullable
-    SessionAttempt attempt() {
+    @Nullable SessionAttempt attempt() {
         return attempt;
     }
 
@@ -333,8 +332,7 @@ public final class RequestContext {
         waitedNanos += nanos;
     }
 
-    @Nullable
-    Operation operation() {
+    @Nullable Operation operation() {
         return operation;
     }
 

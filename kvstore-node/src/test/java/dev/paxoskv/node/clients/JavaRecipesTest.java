@@ -32,20 +32,6 @@ class JavaRecipesTest {
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
     private static final Pattern PROGRAM = Pattern.compile("public final class (\\w+)");
 
-    /** A class around statements that use the client {@code kv}. */
-    private static final String STATEMENTS = """
-            import dev.paxoskv.client.*;
-            import dev.paxoskv.client.error.*;
-            import dev.paxoskv.client.model.*;
-            import java.nio.file.Path;
-
-            class %s {
-                void run(PaxosKvClient kv) {
-                    %s
-                }
-            }
-            """;
-
     @Test
     void theRecipesNeedOnlyTheClientAndJava17(@TempDir Path classes) throws IOException {
         compileForClient(classes);
@@ -101,7 +87,7 @@ class JavaRecipesTest {
                 Files.writeString(sources.resolve(program.group(1) + ".java"), code);
             } else if (!code.startsWith("static ")) {
                 String name = "Block" + block.start();
-                Files.writeString(sources.resolve(name + ".java"), STATEMENTS.formatted(name, code));
+                Files.writeString(sources.resolve(name + ".java"), classAround(name, code));
             }
         }
 
@@ -135,5 +121,21 @@ class JavaRecipesTest {
             int exitCode = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments);
             assertThat(exitCode).as("%s", errors.toString(UTF_8)).isZero();
         }
+    }
+
+    /** Returns a class around statements that use the client {@code kv}. */
+    private static String classAround(String name, String statements) {
+        return """
+            import dev.paxoskv.client.*;
+            import dev.paxoskv.client.error.*;
+            import dev.paxoskv.client.model.*;
+            import java.nio.file.Path;
+
+            class %s {
+                void run(PaxosKvClient kv) {
+                    %s
+                }
+            }
+            """.formatted(name, statements);
     }
 }

@@ -188,7 +188,8 @@ class ManualSiteIT {
         try (Stream<Path> files = Files.walk(ROOT.resolve("src-docs"))) {
             for (Path page :
                     files.filter(file -> file.toString().endsWith(".md")).toList()) {
-                long diagrams = DIAGRAM.matcher(Files.readString(page)).results().count();
+                long diagrams =
+                        DIAGRAM.matcher(Files.readString(page)).results().count();
                 if (diagrams > 0) {
                     open("/" + ROOT.relativize(page).toString().replace(".md", ".html"));
                     browser.await(page + " shows its diagrams", () -> browser.count(".diagram > svg") == diagrams);

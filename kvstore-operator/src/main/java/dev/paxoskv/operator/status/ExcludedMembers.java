@@ -55,8 +55,7 @@ final class ExcludedMembers {
     }
 
     /** Null if the member is not out. */
-    @Nullable
-    String causeOf(int ordinal) {
+    @Nullable String causeOf(int ordinal) {
         Exclusion cause = causes.get(ordinal);
         return cause == null ? null : cause.text();
     }

@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv login}: prints a token. */
-@Command(name = "login", description = "Log in and print a token, which is valid for 5 minutes by default.", footer = """
+@Command(
+        name = "login",
+        description = "Log in and print a token, which is valid for 5 minutes by default.",
+        footer = """
                 Examples:
                   paxoskv login --user alice
                   export PAXOSKV_TOKEN=$(paxoskv login --user root)   # for all later commands
