@@ -27,11 +27,12 @@ export const search: DefaultTheme.Config['search'] = {
             .slice(0, 24),
         // Only the last word may be unfinished.
         prefix: (_word: string, index: number, words: string[]): boolean => index === words.length - 1,
+        // A pasted error should find its remedy before the reference, and before headings that share one of its words.
         boost: { title: 1.5, text: 1, titles: 0.5 },
         boostDocument: (url: string): number => {
           if (url.includes('/troubleshooting.')) return 2;
           if (url.includes('/kubernetes-troubleshooting.')) return 1.5;
-          return /changelog/.test(url) ? 0.6 : 1;
+          return /changelog|upgrade-from|rest-routes/.test(url) ? 0.6 : 1;
         },
       },
     },
