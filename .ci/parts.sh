@@ -78,6 +78,7 @@ run_test_classes() {
     node | operator) options=(-Pone-compiler) ;;
   esac
   touch target/part-started
+  rm -f kvstore-*/target/failsafe-reports/failsafe-summary.xml # else an earlier failure fails a part without such tests
   maven verify -Pfull,edit -Dquarkus.build.skip -Dexec.skip -Dtest.timeout=2700 \
     --projects "$modules" ${options[@]+"${options[@]}"} \
     -Dtest="${units:-NoTest}" -Dsurefire.failIfNoSpecifiedTests=false \
