@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # SeaweedFS replaces the S3 service of the page. Without it on this machine, commands with a bucket do not run.
 s3=http://127.0.0.1:8333
 
