@@ -19,13 +19,16 @@ import control_groups
 import pairs
 from certificates import RSA_2048, Certificates
 from etcd_and_paxoskv import PAXOSKV, Etcd, PaxosKv
-from kubeshape_run import CHECKS, FAILED_WRITES, PHASES, Members, Run, System
+from kubeshape_members import Members, System
+from kubeshape_run import CHECKS, FAILED_READS, FAILED_WRITES, PHASES, Run
 from limited_figures import cores
 from noisy_figures import positive
 from pairs import Sample
 
 SYSTEMS = ("native", "etcd", "jvm")  # both builds run next to etcd
-ERRORS = (FAILED_WRITES, *CHECKS.values())
+WARM_JVM = "warm-jvm"
+WARM_UP_WRITES = 65_000  # after these, the JIT compiler has little left to do
+ERRORS = (FAILED_WRITES, FAILED_READS, *CHECKS.values())
 
 Item = TypeVar("Item")
 
@@ -38,8 +41,8 @@ def several(item: Callable[[str], Item]) -> Callable[[str], list[Item]]:
 
 
 def system_name(text: str) -> str:
-    if text not in SYSTEMS and not shutil.which(text):
-        raise argparse.ArgumentTypeError(f'"{text}" is neither one of {",".join(SYSTEMS)} nor a program')
+    if text not in (*SYSTEMS, WARM_JVM) and not shutil.which(text):
+        raise argparse.ArgumentTypeError(f'"{text}" is neither one of {",".join(SYSTEMS)},{WARM_JVM} nor a program')
     return text
 
 
@@ -52,9 +55,14 @@ def phase_name(text: str) -> str:
 def add_options(parser: argparse.ArgumentParser) -> None:
     add = parser.add_argument_group('the figure "kubeshape"', "Only the JVM gets --warm-up.").add_argument
     add("--nodes", type=several(positive), help="sizes of Kubernetes (default: 1000,5000)")
-    systems = "etcd, jvm, native, or paths of other builds of paxoskv, in the order of the first round"
+    add("--pods", type=positive, help="of all nodes together; 670000 have 10 GB (default: 30 for each node)")
+    add("--members", type=int, choices=(1, 3), default=3, help="a single member needs less disk (default: 3)")
+    rewrite = "after the filling, update this share of the pods, so that the compaction has more work"
+    add("--rewrite", type=int, choices=range(101), default=0, metavar="PERCENT", help=rewrite)
+    systems = f"etcd, jvm, {WARM_JVM}, native, or paths of other builds of paxoskv, in the order of the first round"
     add("--systems", type=several(system_name), help=f"{systems} (default: etcd,jvm, or native,etcd,jvm with --native)")
-    add("--phases", type=several(phase_name), default=",".join(PHASES), help="after the filling (default: %(default)s)")
+    phases = f"after the filling, some of {','.join(PHASES)} (default: all that can run)"
+    add("--phases", type=several(phase_name), help=phases)
     add("--settle", type=positive, default=3, help="seconds of unmeasured writes after the filling (default: 3)")
     add("--compact-seconds", type=positive, help="seconds of writes after the compaction (default: --seconds)")
     add("--run-limit", type=positive, default=1800, help="seconds after which a stuck run fails (default: 1800)")
@@ -73,6 +81,7 @@ def set_defaults(options: argparse.Namespace) -> None:
     """Sets those that depend on other options."""
     options.systems = options.systems or [name for name in SYSTEMS if name != "native" or has_executable(options)]
     options.nodes = options.nodes or ([100] if options.quick else [1000, 5000])
+    options.phases = options.phases or [name for name in PHASES if name != "rolling" or options.members > 1]
     options.kubeshape_rounds = options.rounds or (1 if options.quick else 2)
 
 
@@ -81,6 +90,10 @@ def obstacle(options: argparse.Namespace) -> str | None:
         return f"{missing[0]} was not found on the PATH"
     if "native" in options.systems and not has_executable(options):
         return 'the system "native" needs --native or NATIVE_PAXOSKV'
+    if "rolling" in options.phases and options.members == 1:
+        return 'the phase "rolling" needs three members'
+    if "restore" in options.phases and "snapshot" not in options.phases:
+        return 'the phase "restore" needs the phase "snapshot"'
     if options.memory and (reason := control_groups.obstacle(control_groups.memory_group(options.memory))):
         return reason
     return control_groups.obstacle(control_groups.cpu_group(None)) if options.starve else None
@@ -89,11 +102,11 @@ def obstacle(options: argparse.Namespace) -> str | None:
 def system_of(name: str, options: argparse.Namespace) -> System:
     if name == "etcd":
         return System(name, [Etcd.binary])
-    if name == "jvm":
+    if name in ("jvm", WARM_JVM):
         # Half of the limit, as in a container. The launcher of a working copy would set a fixed size.
         heap = f"-Xmx{options.memory // 2}m " if options.memory else ""
         java = f"PAXOSKV_JAVA_OPTS={heap}{os.environ.get('PAXOSKV_JAVA_OPTS', '')}"
-        return System(name, ["env", java, PAXOSKV, "etcd"], options.warm_up)
+        return System(name, ["env", java, PAXOSKV, "etcd"], options.warm_up, WARM_UP_WRITES if name == WARM_JVM else 0)
     return System(name, [PaxosKv.executable if name == "native" else name, "etcd"])
 
 
@@ -108,7 +121,7 @@ def measure(options: argparse.Namespace) -> bool:
     def sample(nodes: int, name: str) -> Run:
         print(f"{name}: the traffic of {nodes:,} nodes", file=sys.stderr, flush=True)
         system, started = system_of(name, options), time.monotonic()
-        run = Run(system, nodes, Members(system, work / f"run-{next(numbers)}", files), options)
+        run = Run(system, nodes, Members(system, work / f"run-{next(numbers)}", files, options.members), options)
         os.sync()  # what the last run has left to write
         run.measure()
         raw = {"system": name, "nodes": nodes, "seconds": round(time.monotonic() - started), "failure": run.failure}

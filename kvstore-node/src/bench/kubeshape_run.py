@@ -1,4 +1,4 @@
-"""One run of the figure "kubeshape" of compare-etcd: three members, their client, and the phases of the load."""
+"""One run of the figure "kubeshape" of compare-etcd: the members, their client, and the phases of the load."""
 
 from __future__ import annotations
 
@@ -6,108 +6,31 @@ import argparse
 import contextlib
 import json
 import os
-import pathlib
-import re
 import select
+import shutil
 import subprocess
 import sys
 import time
-import urllib.request
-from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from collections.abc import Iterator
 
 import control_groups
-from certificates import Certificates
-from etcd_and_paxoskv import Etcd, wait_until
+from kubeshape_members import Members, System
 from pairs import Sample
 
-PHASES = ("steady", "list", "compact", "snapshot", "restart")
+PHASES = ("steady", "list", "compact", "snapshot", "restore", "restart", "rolling", "replace")
 FAILED_WRITES = "failed writes"
+FAILED_READS = "failed reads"
 # What must be 0, by its name in the answer of the client.
-CHECKS = {"conflicts": "wrongly failed conditions", "missing": "missing events", "wrong": "wrong or repeated events"}
-MIB = 1 << 20
-
-
-class System(NamedTuple):
-    """A program that takes etcd's flags."""
-
-    name: str
-    command: Sequence[object]
-    warm_up: int = 0  # seconds
-
-
-class Members(Etcd):
-    """Three members with the same flags for each system, and mutual TLS on all ports."""
-
-    poll_seconds = 0.025  # each attempt costs a starting member a handshake
-
-    def __init__(self, system: System, work: pathlib.Path, files: Certificates) -> None:
-        self.name = pathlib.Path(system.name).name
-        super().__init__(work, 3, files, users=False)
-        self.program, self.files = system.command, files
-        self.memory_groups: list[pathlib.Path] = []
-
-    def command(self, node: int) -> list[object]:
-        peers = [f"https://127.0.0.1:{port}" for port in self.peer_ports]
-        client = f"https://127.0.0.1:{self.grpc_ports[node]}"
-        tls = [f"cert-file={self.files.node}", f"key-file={self.files.node_key}"]
-        tls += [f"trusted-ca-file={self.files.authority}", "client-cert-auth"]
-        return [
-            *(control_groups.wrapper(self.memory_groups[node]) if self.memory_groups else ()),
-            *(*self.program, "--name", f"n{node}", "--data-dir", self.directory / f"data/n{node}"),
-            *("--initial-cluster", ",".join(f"n{index}={url}" for index, url in enumerate(peers))),
-            *("--listen-peer-urls", self.peer_listener(node), "--initial-advertise-peer-urls", peers[node]),
-            *("--listen-client-urls", client, "--advertise-client-urls", client, "--quota-backend-bytes", 8 << 30),
-            *(f"--{port}{flag}" for port in ("", "peer-") for flag in tls),
-        ]
-
-    def __exit__(self, *_: object) -> None:
-        for process in self.processes:
-            process.kill()  # an orderly stop of all members takes seconds
-        super().__exit__()
-
-    def leader(self) -> int:
-        """Waits for the end of an election."""
-        found: list[int] = []
-
-        def find() -> list[int]:
-            self.require_alive()
-            found.extend(node for node in range(3) if (self.state(node) or {}).get("leader"))
-            return found
-
-        wait_until(f"a leader of {self.name}", find, pause=self.poll_seconds)
-        return found[0]
-
-    def require_alive(self) -> None:
-        for node, group in enumerate(self.memory_groups):
-            if control_groups.ran_out_of_memory(group):
-                raise RuntimeError(f"member {node} was killed at its memory limit")
-        for node, process in enumerate(self.processes):
-            if process.poll() is not None:
-                raise RuntimeError(f"member {node} exited with {process.returncode}")
-
-    def statistic(self, file: str, name: str) -> list[int]:
-        """A number of each member in /proc."""
-        texts = [pathlib.Path(f"/proc/{process.pid}/{file}").read_text().split() for process in self.processes]
-        return [int(words[words.index(f"{name}:") + 1]) for words in texts]
-
-    def peer_bytes(self) -> float:
-        """What the members have sent to each other, by their own count."""
-        total = 0.0
-        for port in self.grpc_ports:
-            with urllib.request.urlopen(f"https://127.0.0.1:{port}/metrics", timeout=60, context=self.tls) as page:
-                values = re.findall(rb"(?m)^etcd_network_peer_sent_bytes_total{.*} (\S+)$", page.read())
-            if not values:
-                raise RuntimeError("the metrics lack the bytes between members")
-            total += sum(map(float, values))
-        return total
-
-    def peer_connections(self) -> set[frozenset[int]]:
-        """The ports of the connections between members. Linux lists most closed ones for another minute."""
-        tables = [pathlib.Path("/proc/net", name) for name in ("tcp", "tcp6")]
-        lines = [line for table in tables if table.exists() for line in table.read_text().splitlines()[1:]]
-        ends = {frozenset(int(address[-4:], 16) for address in line.split()[1:3]) for line in lines}
-        return {ports for ports in ends if ports.intersection(self.peer_ports)}
+CHECKS = {
+    "conflicts": "wrongly failed conditions",
+    "missing": "missing events",
+    "wrong": "wrong or repeated events",
+    "wrong_reads": "stale reads or wrong lists",
+}
+PODS_PER_NODE = 30
+WARM_UP_SPEED = 3  # times the usual rate
+RECONNECT_SECONDS = 2  # for the clients of a member that has started
+HEALTHY_SECONDS = 6  # etcd refuses changes of members until all have been connected for five seconds
 
 
 class Run:
@@ -120,6 +43,7 @@ class Run:
         self.phase = "start"
         self.deadline = time.monotonic() + options.run_limit
         self.revision = 0.0  # up to which the history is compacted
+        self.snapshot_file = members.directory / "data/snapshot"
 
     def measure(self) -> None:
         options, members = self.options, self.members
@@ -132,21 +56,19 @@ class Run:
                 enter(members)
                 with self.connected():
                     self.load()
-                if "restart" in options.phases:
-                    self.phase = "restart"
-                    self.record("a follower's restart", {"s": members.kill_and_restart((members.leader() + 1) % 3)})
                 members.require_alive()
-            except (RuntimeError, OSError, ValueError) as failure:
+            except (RuntimeError, OSError, ValueError, subprocess.TimeoutExpired) as failure:
                 self.failure = f'in the phase "{self.phase}": {failure}; see {members.directory}'
 
     @contextlib.contextmanager
     def connected(self) -> Iterator[None]:
-        command = [self.options.work.resolve() / "kubeshape/client", "--nodes", self.nodes, *self.members.connection()]
+        size = ("--nodes", self.nodes, "--pods", self.options.pods or PODS_PER_NODE * self.nodes)
+        command = [self.options.work.resolve() / "kubeshape/client", *size, *self.members.connection()]
         pipe = subprocess.PIPE
         self.client = subprocess.Popen([str(word) for word in command], stdin=pipe, stdout=pipe, text=True)
         with self.client:
             try:
-                self.ask("connect")
+                self.rate = self.ask("connect")["rate"]  # of the writes
                 yield
             finally:
                 self.client.kill()
@@ -170,38 +92,71 @@ class Run:
         print(f"  {title}: " + "; ".join(f"{name} {value:.4g}" for name, value in figures.items()), file=sys.stderr)
 
     @contextlib.contextmanager
-    def writing(self) -> Iterator[Sample]:
-        """Steady writes run beside the block. The result has their figures after it."""
+    def writing(self, kills: bool = False, **traffic: object) -> Iterator[Sample]:
+        """The traffic runs beside the block. The result has its figures after it.
+
+        Each error counts as a failed write, even if a retry succeeds, unless the block kills a member.
+        """
         writes: Sample = {}
-        self.ask("begin")
+        self.ask("begin", **traffic)
         yield writes
         writes |= self.ask("end")
-        self.figures[FAILED_WRITES] += writes["failed"]
+        self.figures[FAILED_WRITES] += writes["failed" if kills else "errors"]
+        self.figures[FAILED_READS] += writes["failed_reads"]
+
+    @contextlib.contextmanager
+    def step(self, title: str, kills: bool = False, **traffic: object) -> Iterator[Sample]:
+        """Records the waits of the small writes beside the block, and the figures that it adds."""
+        figures: Sample = {}
+        with self.writing(kills, **traffic) as writes:
+            yield figures
+        self.record(title, {"p99 ms": writes["p99"], "longest wait ms": writes["longest"], **figures})
 
     def load(self) -> None:
         self.phase = "fill"
         self.fill()
         self.phase = "warm-up"
-        self.revision = self.ask("watch")["revision"]
-        with self.writing():
-            time.sleep(max(self.options.settle, self.system.warm_up))
-        steps = {"steady": self.steady, "list": self.list_pods, "compact": self.compact, "snapshot": self.snapshot}
+        self.warm_up()
+        steps = {
+            "steady": self.steady,
+            "list": self.list_pods,
+            "compact": self.compact,
+            "snapshot": self.snapshot,
+            "restore": self.restore,
+            "starved": self.starve_each,
+            "restart": self.restart,
+            "rolling": self.roll,
+            "replace": self.replace,
+        }
         for phase, step in steps.items():
-            if phase in self.options.phases:
+            if phase in (*self.options.phases, "starved"):
                 self.phase = phase
                 step()
-        for cores in self.options.starve:
-            self.phase = "starved"
-            self.starve(cores)
         self.phase = "verify"
         counts = self.ask("verify")
         self.figures |= {title: counts[name] for name, title in CHECKS.items()}
 
     def fill(self) -> None:
-        cpu = self.members.cpu_seconds()
-        result = self.ask("fill")
-        self.figures[FAILED_WRITES] = result["failed"]
-        self.record("filling", {"s": result["seconds"], "CPU s": self.members.cpu_seconds() - cpu})
+        members = self.members
+        self.figures |= {FAILED_WRITES: self.ask("register")["errors"], FAILED_READS: 0}
+        for title, share in (("filling", 1), ("rewriting", self.options.rewrite / 100)):
+            if share:
+                with self.step(title, onlyLeases=True) as figures:
+                    cpu = members.cpu_seconds()
+                    figures["s"] = self.ask("fill", share=share)["seconds"]
+                    figures["CPU s"] = members.cpu_seconds() - cpu
+        memory = max(members.statistic("status", "RssAnon")) / 1024
+        self.record("a filled member", {"anonymous memory MiB": memory, "disk GB": members.disk_gb(0)})
+
+    def warm_up(self) -> None:
+        self.revision = self.ask("watch")["revision"]
+        if self.system.warm_up_writes:
+            with self.writing(speed=WARM_UP_SPEED):
+                time.sleep(self.system.warm_up_writes / self.rate / WARM_UP_SPEED)
+            self.revision = self.ask("status")["revision"]
+            self.ask("compact", revision=int(self.revision))  # the other systems do not have this history
+        with self.writing():
+            time.sleep(max(self.options.settle, self.system.warm_up))
 
     def steady(self) -> None:
         members = self.members
@@ -211,42 +166,89 @@ class Run:
             time.sleep(self.options.seconds)
         count = max(1, writes["acknowledged"])
         figures = {
-            "CPU ms for each": 1000 * (members.cpu_seconds() - cpu) / count,
             "p50 ms": writes["p50"],
             "p99 ms": writes["p99"],
-            "kB to the disks for each": (sum(members.statistic("io", "write_bytes")) - disk) / count / 1000,
-            "kB between members for each": (members.peer_bytes() - sent) / count / 1000,
+            "longest wait ms": writes["longest"],
+            "CPU ms for each write": 1000 * (members.cpu_seconds() - cpu) / count,
+            "kB to the disks for each write": (sum(members.statistic("io", "write_bytes")) - disk) / count / 1000,
+            "kB between members for each write": (members.peer_bytes() - sent) / count / 1000,
         }
-        self.record("steady writes", figures)
+        self.record("steady load", figures)
+        self.record("reads", {"p50 ms": writes["read_p50"], "p99 ms": writes["read_p99"]})
         self.record("from a write to its event", {"p50 ms": writes["event_p50"], "p99 ms": writes["event_p99"]})
         self.revision = self.ask("status")["revision"]
 
     def list_pods(self) -> None:
-        leader = self.members.leader()
-        with self.writing() as writes:
-            seconds = self.ask("list", member=leader)["seconds"]
-        self.record("a list of all pods", {"s": seconds})
-        self.record("writes beside that list", {"p99 ms": writes["p99"]})
-        self.record("events beside that list", {"p99 ms": writes["event_p99"]})
-        self.record("peak memory, with the list", {"MiB": max(self.members.statistic("status", "VmHWM")) / 1024})
+        """The list runs twice: first alone, for its CPU time, and then beside the traffic."""
+        members = self.members
+        leader, cpu = members.leader(), members.cpu_seconds()
+        seconds = self.ask("list", member=leader)["seconds"]
+        self.record("a list alone", {"s": seconds, "CPU s": members.cpu_seconds() - cpu})
+        with self.step("a list") as figures:
+            figures["s"] = self.ask("list", member=leader)["seconds"]
+        self.record("peak memory, with the list", {"MiB": max(members.statistic("status", "VmHWM")) / 1024})
 
     def compact(self) -> None:
         leader = self.members.leader()
-        with self.writing() as writes:
+        with self.step("a compaction"):
             self.ask("compact", member=leader, revision=int(self.revision))
             time.sleep(self.options.compact_seconds or self.options.seconds)
-        self.record("writes after a compaction", {"p99 ms": writes["p99"]})
 
     def snapshot(self) -> None:
         """The time includes a sync of the file, as in etcdctl. The writes end before it, as they share the disk."""
-        leader, file = self.members.leader(), self.members.directory / "data/snapshot"
-        with self.writing() as writes:
+        leader, file = self.members.leader(), self.snapshot_file
+        with self.step("a snapshot"):
             seconds = self.ask("snapshot", member=leader, file=str(file))["seconds"]
         started = time.monotonic()
         with file.open("rb") as saved:
             os.fsync(saved)
-        self.record("a snapshot", {"s": seconds + time.monotonic() - started, "MiB": file.stat().st_size / MIB})
-        self.record("writes beside that snapshot", {"p99 ms": writes["p99"]})
+        self.record("a snapshot", {"s": seconds + time.monotonic() - started, "GB": file.stat().st_size / 1e9})
+
+    def restore(self) -> None:
+        """Another cluster of one member, up to its first read. The traffic stays at the first one, on the same disk."""
+        restored = Members(self.system, self.members.directory / "restored", self.members.files, 1)
+        with contextlib.ExitStack() as stack:
+            stack.callback(shutil.rmtree, restored.directory / "data", ignore_errors=True)
+            with self.step("a restore") as figures:
+                started = time.monotonic()
+                restored.restore(self.snapshot_file)
+                stack.enter_context(restored)
+                figures["s"] = restored.ready_at - started
+            if restored.revision(0) < self.revision:
+                raise RuntimeError("the restored cluster is older than the snapshot")
+        self.snapshot_file.unlink()
+
+    def restart(self) -> None:
+        """Kills a follower, or the only member."""
+        node = (self.members.leader() + 1) % self.options.members
+        with self.step("a restart after a kill", kills=True) as figures:
+            figures["s"] = self.members.kill_and_restart(node)
+            time.sleep(RECONNECT_SECONDS)
+
+    def roll(self) -> None:
+        """Restarts the followers, and then the leader."""
+        leader, count = self.members.leader(), self.options.members
+        with self.step("a rolling restart"):
+            for offset in range(1, count + 1):
+                self.members.restart((leader + offset) % count)
+                time.sleep(RECONNECT_SECONDS)
+
+    def replace(self) -> None:
+        """Replaces a follower. A single member gets a second one instead."""
+        members, is_single = self.members, self.options.members == 1
+        time.sleep(HEALTHY_SECONDS)
+        leader = members.leader()
+        node = 1 if is_single else (leader + 1) % self.options.members
+        with self.step("a new member" if is_single else "the replacement of a member") as figures:
+            started = time.monotonic()
+            if not is_single:
+                members.remove(leader, node)
+            members.add(leader, node)
+            figures["s"] = time.monotonic() - started
+
+    def starve_each(self) -> None:
+        for cores in self.options.starve:
+            self.starve(cores)
 
     @contextlib.contextmanager
     def limited(self, cores: float) -> Iterator[None]:
@@ -274,7 +276,7 @@ class Run:
                 time.sleep(0.5)
                 seen |= members.peer_connections()
             rate = self.ask("count")["acknowledged"] / (time.monotonic() - started)
-        self.record(title, {f"useful writes a second (of {self.nodes / 8:g})": rate})
+        self.record(title, {f"useful writes a second (of {self.rate:.0f})": rate})
         recovery = self.ask("recover")["seconds"]
         writes = self.ask("end")
         figures = {

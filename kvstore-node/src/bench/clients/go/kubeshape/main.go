@@ -24,34 +24,36 @@ import (
 )
 
 const (
-	podsPerNode = 30
-	podBytes    = 6000
-	leaseBytes  = 550
-	patience    = 30 * time.Second // for a write, and for its events
-	stepLimit   = 10 * time.Minute
+	patience  = 30 * time.Second // for a request, and for the events of a write
+	stepLimit = time.Hour
 )
 
 type request struct {
-	Step     string
-	Member   int
-	Revision int64
-	File     string
-	List     bool // whether "begin" also begins a list
+	Step       string
+	Member     int
+	Revision   int64
+	File       string
+	Share      float64 // of the pods that "fill" writes
+	Speed      float64 // a factor for the rates of "begin"
+	OnlyLeases bool    // whether "begin" leaves out all other requests
+	List       bool    // whether "begin" also begins a list
 }
 
 type figures map[string]float64
 
 // A model stands for one API server at each member.
 type model struct {
-	endpoints    []string
-	tls          *tls.Config
-	leases, pods *resource
-	traffic      *traffic
+	endpoints           []string
+	tls                 *tls.Config
+	leases, nodes, pods *resource
+	traffic             *traffic
+	streams             uint64 // of random arrivals so far, as the seed of the next
 }
 
 func main() {
 	var files transport.TLSInfo
 	nodes := flag.Int("nodes", 1000, "nodes of Kubernetes")
+	pods := flag.Int("pods", 30_000, "their pods")
 	endpoints := flag.String("endpoints", "", "URLs of the members")
 	flag.StringVar(&files.TrustedCAFile, "cacert", "", "the authority of the members")
 	flag.StringVar(&files.CertFile, "cert", "", "the certificate of this client")
@@ -64,8 +66,9 @@ func main() {
 	m := &model{
 		endpoints: strings.Split(*endpoints, ","),
 		tls:       config,
-		leases:    newResource("leases", *nodes, leaseBytes),
-		pods:      newResource("pods", *nodes*podsPerNode, podBytes),
+		leases:    newResource("leases", *nodes, 550, 550),
+		nodes:     newResource("minions", *nodes, 50_000, 60_000),
+		pods:      newResource("pods", *pods, 10_000, 20_000),
 	}
 	for in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout); in.More(); {
 		var r request
@@ -93,21 +96,23 @@ func (m *model) answer(r request) any {
 func (m *model) take(ctx context.Context, r request, result figures) (err error) {
 	switch r.Step {
 	case "connect":
-		err = errors.Join(m.connect(ctx, m.leases), m.connect(ctx, m.pods))
+		err = errors.Join(m.connect(ctx, m.leases), m.connect(ctx, m.nodes), m.connect(ctx, m.pods))
+		result["rate"] = writesPerSecond() * float64(len(m.nodes.objects))
+	case "register":
+		err = errors.Join(m.leases.fill(len(m.leases.objects)), m.nodes.fill(len(m.nodes.objects)))
+		result["errors"] = float64(m.errors())
 	case "fill":
-		result["failed"] = float64(m.leases.fill() + m.pods.fill())
+		err = m.pods.fill(int(r.Share * float64(len(m.pods.objects))))
 	case "status":
 		err = m.status(ctx, result)
 	case "watch":
 		if err = m.status(ctx, result); err == nil {
-			m.leases.watch(int64(result["revision"]) + 1)
-			m.pods.watch(int64(result["revision"]) + 1)
+			for _, each := range m.resources() {
+				each.watch(int64(result["revision"]) + 1)
+			}
 		}
 	case "begin":
-		m.traffic = begin(m.leases, m.pods)
-		if r.List {
-			m.traffic.beginList(r.Member)
-		}
+		m.traffic = begin(m, r)
 	case "count":
 		result["acknowledged"] = float64(m.traffic.acknowledged.Load())
 	case "recover":
@@ -117,40 +122,51 @@ func (m *model) take(ctx context.Context, r request, result figures) (err error)
 	case "list":
 		err = m.pods.list(ctx, r.Member)
 	case "compact":
-		_, err = m.pods.clients[r.Member].Compact(ctx, r.Revision)
+		_, err = m.pods.members[r.Member].Compact(ctx, r.Revision)
 	case "snapshot":
 		err = m.snapshot(ctx, r.Member, r.File)
 	case "verify":
-		m.leases.history.verify(result)
-		m.pods.history.verify(result)
+		for _, each := range m.resources() {
+			each.history.verify(result)
+		}
 	default:
 		err = fmt.Errorf("unknown step %q", r.Step)
 	}
 	return err
 }
 
-func (m *model) dial(member int) (*etcd.Client, error) {
-	return etcd.New(etcd.Config{Endpoints: m.endpoints[member : member+1], TLS: m.tls, Logger: zap.NewNop()})
+func (m *model) resources() []*resource {
+	return []*resource{m.leases, m.nodes, m.pods}
 }
 
-func (m *model) connect(ctx context.Context, r *resource) error {
+// errors returns the number of failed attempts to write.
+func (m *model) errors() int64 {
+	return m.leases.errors.Load() + m.nodes.errors.Load() + m.pods.errors.Load()
+}
+
+func (m *model) dial(endpoints ...string) (*etcd.Client, error) {
+	return etcd.New(etcd.Config{Endpoints: endpoints, TLS: m.tls, Logger: zap.NewNop()})
+}
+
+func (m *model) connect(ctx context.Context, r *resource) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	for member := range m.endpoints {
-		client, err := m.dial(member)
+	for _, endpoint := range m.endpoints {
+		client, err := m.dial(endpoint)
 		if err != nil {
 			return err
 		}
 		if _, err := client.Get(ctx, r.prefix); err != nil {
 			return err
 		}
-		r.clients = append(r.clients, client)
+		r.members = append(r.members, client)
 	}
-	return nil
+	r.client, err = m.dial(m.endpoints...)
+	return err
 }
 
 func (m *model) status(ctx context.Context, result figures) error {
-	answer, err := m.leases.clients[0].Get(ctx, m.leases.prefix)
+	answer, err := m.leases.client.Get(ctx, m.leases.prefix)
 	if err == nil {
 		result["revision"], result["term"] = float64(answer.Header.Revision), float64(answer.Header.RaftTerm)
 	}
@@ -159,7 +175,7 @@ func (m *model) status(ctx context.Context, result figures) error {
 
 // snapshot has a connection of its own, as a backup job does.
 func (m *model) snapshot(ctx context.Context, member int, path string) error {
-	client, err := m.dial(member)
+	client, err := m.dial(m.endpoints[member])
 	if err != nil {
 		return err
 	}
@@ -173,7 +189,18 @@ func (m *model) snapshot(ctx context.Context, member int, path string) error {
 	if err != nil {
 		return err
 	}
-	size, err := io.Copy(file, answer.Snapshot)
+	done, end := showProgress("MB of the snapshot saved", len(m.pods.objects)*(m.pods.smallest+m.pods.largest)/2e6)
+	defer end()
+	var size int64
+	for err == nil {
+		var part int64
+		part, err = io.CopyN(file, answer.Snapshot, 1e6)
+		size += part
+		done.Add(1)
+	}
+	if errors.Is(err, io.EOF) {
+		err = nil
+	}
 	if err == nil && size%512 != sha256.Size {
 		err = fmt.Errorf("etcdctl would find no checksum in a snapshot of %d bytes", size)
 	}

@@ -15,73 +15,116 @@ import (
 
 const (
 	fillers      = 64
-	pageSize     = 10_000
 	loggedErrors = 3
+	retryPause   = 20 * time.Millisecond
 )
 
 var errConflict = errors.New("a condition failed although no other client writes")
 
-// A resource is a kind of object. It has one connection and one watcher at each member.
+// A resource is a kind of object.
 type resource struct {
-	prefix   string
-	size     int
-	noise    []byte // each value is a part of it
-	objects  []object
-	order    []int // of the steady writes
-	turn     int
-	clients  []*etcd.Client
-	history  history
-	failures atomic.Int64
+	prefix            string
+	smallest, largest int    // bytes of an object
+	noise             []byte // each value is a part of it
+	objects           []object
+	client            *etcd.Client   // its requests go to the members in turn
+	members           []*etcd.Client // one for each member, with the watcher there
+	history           history
+	errors            atomic.Int64 // failed attempts to write
+	watchErrors       atomic.Int64
 }
 
 // An object has one write at a time.
 type object struct {
 	sync.Mutex
-	revision int64
-	unsure   bool // a failed write on this revision may take effect
+	generation int // a new object of the same place has a new name
+	revision   int64
+	unsure     bool // a failed write on this revision may take effect
+	last       atomic.Pointer[version]
 }
 
-func newResource(name string, count, size int) *resource {
-	random := rand.NewChaCha8([32]byte{})
-	r := &resource{prefix: "/registry/" + name + "/", size: size, noise: make([]byte, 1<<20), objects: make([]object, count)}
-	random.Read(r.noise)
-	r.order = rand.New(random).Perm(count)
+// A version is the result of an acknowledged put.
+type version struct {
+	key      string
+	revision int64
+}
+
+func newResource(name string, count, smallest, largest int) *resource {
+	r := &resource{prefix: "/registry/" + name + "/", smallest: smallest, largest: largest}
+	r.noise, r.objects = make([]byte, 1<<20), make([]object, count)
+	rand.NewChaCha8([32]byte{}).Read(r.noise)
 	return r
 }
 
-func (r *resource) next() int {
-	r.turn++
-	return r.order[r.turn%len(r.order)]
+// scatter spreads numbers evenly, as generated names are.
+func scatter(i int) uint32 {
+	return uint32(i) * 2654435761
 }
 
-func (r *resource) memberOf(i int) int {
-	return i % len(r.clients)
+// update replaces an object, or creates it.
+func (r *resource) update(i int, due time.Time) error {
+	r.objects[i].Lock()
+	defer r.objects[i].Unlock()
+	return r.put(i, due)
 }
 
-// write replaces an object on the condition that nobody has changed it.
-func (r *resource) write(i int, due time.Time) error {
-	ctx, cancel := context.WithDeadline(context.Background(), due.Add(patience))
-	defer cancel()
-	// The factor scatters the keys, as generated names do.
-	key := fmt.Sprintf("%steam-%d/object-%08x", r.prefix, i%100, uint32(i)*2654435761)
-	value := r.noise[rand.IntN(len(r.noise)-r.size):][:r.size]
+// recreate deletes an object, and creates its successor, as a controller does with a pod.
+func (r *resource) recreate(i int, due time.Time) error {
 	o := &r.objects[i]
 	o.Lock()
 	defer o.Unlock()
-	previous, err := o.replace(ctx, r.clients[r.memberOf(i)], key, value)
-	r.history.wrote(newChange(key, value, previous), o.revision, due, err)
-	if err != nil && r.failures.Add(1) <= loggedErrors {
-		log.Printf("write of %s: %v", key, err)
+	if err := r.write(o, r.keyOf(i), nil, due); err != nil {
+		return err
+	}
+	o.generation, o.revision = o.generation+1, 0
+	return r.put(i, time.Now())
+}
+
+func (r *resource) keyOf(i int) string {
+	return fmt.Sprintf("%steam-%d/object-%08x-%d", r.prefix, i%100, scatter(i), r.objects[i].generation)
+}
+
+func (r *resource) put(i int, due time.Time) error {
+	o, key, size := &r.objects[i], r.keyOf(i), r.smallest+int(scatter(i))%(r.largest-r.smallest+1)
+	err := r.write(o, key, r.noise[rand.IntN(len(r.noise)-size):][:size], due)
+	if err == nil {
+		o.last.Store(&version{key, o.revision})
 	}
 	return err
 }
 
-// replace returns the revision of its last condition. It tries again only if an earlier failure explains a conflict.
-func (o *object) replace(ctx context.Context, client etcd.KV, key string, value []byte) (int64, error) {
+// write puts a value, or deletes the key if it is nil. Like a kubelet, it tries again after an error.
+func (r *resource) write(o *object, key string, value []byte, due time.Time) error {
+	ctx, cancel := context.WithDeadline(context.Background(), due.Add(patience))
+	defer cancel()
+	for {
+		previous, err := o.commit(ctx, r.client, key, value)
+		if err != nil || value != nil || previous != 0 { // else an earlier attempt has deleted the key
+			r.history.wrote(newChange(key, value, previous), o.revision, due, err)
+		}
+		if err == nil {
+			return nil
+		}
+		if r.errors.Add(1) <= loggedErrors {
+			log.Printf("write of %s: %v", key, err)
+		}
+		if time.Sleep(retryPause); errors.Is(err, errConflict) || ctx.Err() != nil {
+			return err
+		}
+	}
+}
+
+// commit writes on the condition that nobody has changed the object, and returns the revision of its last condition.
+// It tries again only if an earlier failure explains a conflict.
+func (o *object) commit(ctx context.Context, client etcd.KV, key string, value []byte) (int64, error) {
+	operation := etcd.OpDelete(key)
+	if value != nil {
+		operation = etcd.OpPut(key, string(value))
+	}
 	for {
 		previous, unsure := o.revision, o.unsure
 		answer, err := client.Txn(ctx).If(etcd.Compare(etcd.ModRevision(key), "=", previous)).
-			Then(etcd.OpPut(key, string(value))).Else(etcd.OpGet(key)).Commit()
+			Then(operation).Else(etcd.OpGet(key)).Commit()
 		if o.unsure = err != nil; o.unsure {
 			return previous, err
 		}
@@ -93,67 +136,30 @@ func (o *object) replace(ctx context.Context, client etcd.KV, key string, value 
 		for _, current := range answer.Responses[0].GetResponseRange().GetKvs() {
 			o.revision = current.ModRevision
 		}
-		if !unsure || o.revision <= previous {
+		if !unsure || (o.revision != 0 && o.revision <= previous) {
 			return previous, errConflict
 		}
 	}
 }
 
-// fill creates all objects, and returns the number of failed writes. It repeats such a write once, for a complete list.
-func (r *resource) fill() int64 {
+// fill writes the first objects, as fast as the store takes them.
+func (r *resource) fill(count int) error {
 	var all sync.WaitGroup
+	var failed atomic.Int64
+	done, end := showProgress(r.prefix+" objects written", count)
+	defer end()
 	for filler := range fillers {
 		all.Go(func() {
-			for i := filler; i < len(r.objects); i += fillers {
-				if r.write(i, time.Now()) != nil {
-					r.write(i, time.Now())
+			for i := filler; i < count && failed.Load() == 0; i += fillers {
+				if r.update(i, time.Now()) != nil {
+					failed.Add(1)
 				}
+				done.Add(1)
 			}
 		})
 	}
-	all.Wait()
-	return r.failures.Load()
-}
-
-func (r *resource) watch(from int64) {
-	r.history.begin(len(r.clients))
-	for member, client := range r.clients {
-		answers := client.Watch(context.Background(), r.prefix, etcd.WithPrefix(), etcd.WithPrevKV(), etcd.WithRev(from))
-		go func() {
-			for answer := range answers {
-				if answer.Err() != nil {
-					log.Printf("watch of %s at member %d: %v", r.prefix, member, answer.Err())
-				}
-				for _, e := range answer.Events {
-					r.history.saw(member, newChange(string(e.Kv.Key), e.Kv.Value, e.PrevKv.GetModRevision()), e.Kv.ModRevision)
-				}
-			}
-		}()
-	}
-}
-
-// list reads all objects at one revision, as a starting API server does.
-func (r *resource) list(ctx context.Context, member int) error {
-	last, revision, count := r.prefix, int64(0), 0
-	for more := true; more; {
-		page, err := r.clients[member].Get(ctx, last+"\x00",
-			etcd.WithRange(etcd.GetPrefixRangeEnd(r.prefix)), etcd.WithLimit(pageSize), etcd.WithRev(revision))
-		if err != nil {
-			return err
-		}
-		if revision == 0 {
-			revision = page.Header.Revision
-		}
-		for _, kv := range page.Kvs {
-			if string(kv.Key) <= last || len(kv.Value) != r.size || kv.ModRevision > revision {
-				return fmt.Errorf("the list has a wrong entry for %s", kv.Key)
-			}
-			last = string(kv.Key)
-		}
-		more, count = page.More && len(page.Kvs) > 0, count+len(page.Kvs)
-	}
-	if count != len(r.objects) {
-		return fmt.Errorf("listed %d of %d objects", count, len(r.objects))
+	if all.Wait(); failed.Load() > 0 {
+		return fmt.Errorf("cannot fill %s", r.prefix)
 	}
 	return nil
 }

@@ -4,67 +4,129 @@ import (
 	"context"
 	"fmt"
 	"log"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 )
 
+// The mean time between two requests of a kind, for one node of Kubernetes. The manual has the sources.
 const (
-	renewal       = 10 * time.Second // of each node's lease
-	leasesPerPod  = 4                // writes
+	leaseUpdates    = 10 * time.Second
+	nodeUpdates     = 5 * time.Minute
+	podUpdates      = time.Minute
+	podRecreations  = 4 * time.Minute // two writes each
+	reads           = 8 * time.Second
+	consistentLists = 200 * time.Second
+)
+
+const (
 	prompt        = 250 * time.Millisecond
+	promptWrites  = 9 // the members get them in turn, so each gets some
 	recoveryLimit = 2 * patience
 )
 
-// traffic is one phase of writes at a fixed rate. Latencies count from the time when a write was due, and include failures.
+// traffic is one phase of requests with random arrivals. Latencies count from the time when a request was due, and include
+// retries and failures.
 type traffic struct {
-	leases, pods              *resource
-	started                   time.Time
-	stopped                   atomic.Bool
-	running                   sync.WaitGroup
-	acknowledged, failedLists atomic.Int64
+	*model
+	speed        float64
+	started      time.Time
+	ctx          context.Context
+	stop         context.CancelFunc
+	running      sync.WaitGroup
+	errorsBefore int64
+
+	acknowledged, failed, failedReads, failedLists atomic.Int64
 
 	sync.Mutex
-	latencies  []time.Duration
-	open       map[time.Time]bool // by due time
-	lastPrompt []time.Time        // for each member, the due time of its last prompt success
+	smallWrites, gets []time.Duration
+	open              map[time.Time]bool // the writes, by their due time
+	lastPrompt        []time.Time        // the due times of the latest prompt writes
 }
 
-func begin(leases, pods *resource) *traffic {
-	t := &traffic{leases: leases, pods: pods, started: time.Now(), open: map[time.Time]bool{}}
-	t.lastPrompt = make([]time.Time, len(leases.clients))
-	interval := renewal * leasesPerPod / (leasesPerPod + 1) / time.Duration(len(leases.objects))
-	t.running.Go(func() {
-		for n := 0; n == 0 || !t.stopped.Load(); n++ {
-			r, due := leases, t.started.Add(time.Duration(n)*interval)
-			if n%(leasesPerPod+1) == leasesPerPod {
-				r = pods
-			}
-			i := r.next()
-			t.running.Go(func() { t.write(r, i, due) })
-			time.Sleep(time.Until(due.Add(interval)))
-		}
-	})
+func begin(m *model, r request) *traffic {
+	t := &traffic{model: m, speed: max(r.Speed, 1), started: time.Now(), open: map[time.Time]bool{}}
+	t.ctx, t.stop = context.WithCancel(context.Background())
+	t.errorsBefore = m.errors()
+	t.arrive(leaseUpdates, m.leases, t.renew)
+	if r.OnlyLeases {
+		return t
+	}
+	t.arrive(nodeUpdates, m.nodes, func(i int, due time.Time) { t.write(1, m.nodes.update, i, due) })
+	t.arrive(podUpdates, m.pods, func(i int, due time.Time) { t.write(1, m.pods.update, i, due) })
+	t.arrive(podRecreations, m.pods, func(i int, due time.Time) { t.write(2, m.pods.recreate, i, due) })
+	t.arrive(2*reads, m.leases, func(i int, due time.Time) { t.get(m.leases, i, due) })
+	t.arrive(2*reads, m.pods, func(i int, due time.Time) { t.get(m.pods, i, due) })
+	t.arrive(consistentLists, m.pods, func(i int, _ time.Time) { m.pods.awaitCache(t.ctx, i%len(m.pods.members)) })
+	if r.List {
+		t.beginList(r.Member)
+	}
 	return t
 }
 
-func (t *traffic) write(r *resource, i int, due time.Time) {
+// writesPerSecond is the mean rate of all writes for one node of Kubernetes.
+func writesPerSecond() float64 {
+	return 1/leaseUpdates.Seconds() + 1/nodeUpdates.Seconds() + 1/podUpdates.Seconds() + 2/podRecreations.Seconds()
+}
+
+// arrive starts requests for random objects as a Poisson process. Each system gets the same arrivals in the same phase.
+func (t *traffic) arrive(period time.Duration, r *resource, request func(i int, due time.Time)) {
+	t.streams++
+	random := rand.New(rand.NewPCG(t.streams, 0))
+	mean := float64(period) / float64(len(t.leases.objects)) / t.speed
+	t.running.Go(func() {
+		for due := t.started; ; {
+			i, at := random.IntN(len(r.objects)), due
+			t.running.Go(func() { request(i, at) })
+			due = due.Add(time.Duration(random.ExpFloat64() * mean))
+			select {
+			case <-t.ctx.Done():
+				return
+			case <-time.After(time.Until(due)):
+			}
+		}
+	})
+}
+
+func (t *traffic) renew(i int, due time.Time) {
+	latency := t.write(1, t.leases.update, i, due)
+	t.Lock()
+	defer t.Unlock()
+	t.smallWrites = append(t.smallWrites, latency)
+}
+
+func (t *traffic) write(writes int64, request func(int, time.Time) error, i int, due time.Time) time.Duration {
 	t.Lock()
 	t.open[due] = true
 	t.Unlock()
-	err := r.write(i, due)
+	err := request(i, due)
 	latency := time.Since(due)
 	t.Lock()
 	defer t.Unlock()
 	delete(t.open, due)
-	t.latencies = append(t.latencies, latency)
-	if err == nil {
-		t.acknowledged.Add(1)
-		if latency < prompt {
-			t.lastPrompt[r.memberOf(i)] = due
-		}
+	if err != nil {
+		t.failed.Add(1)
+		return latency
 	}
+	t.acknowledged.Add(writes)
+	if latency < prompt {
+		t.lastPrompt = append(t.lastPrompt[max(0, len(t.lastPrompt)-promptWrites+1):], due)
+	} else {
+		t.lastPrompt = nil
+	}
+	return latency
+}
+
+func (t *traffic) get(r *resource, i int, due time.Time) {
+	if err := r.get(i, due); err != nil && t.failedReads.Add(1) <= loggedErrors {
+		log.Print("read: ", err)
+	}
+	latency := time.Since(due)
+	t.Lock()
+	defer t.Unlock()
+	t.gets = append(t.gets, latency)
 }
 
 // beginList starts a list that the end of the phase waits for.
@@ -79,13 +141,13 @@ func (t *traffic) beginList(member int) {
 	})
 }
 
-// awaitRecovery waits until all earlier writes have ended, and each member has promptly acknowledged a later one.
+// awaitRecovery waits until all earlier writes have ended, and several later ones in a row were prompt.
 func (t *traffic) awaitRecovery() error {
 	now := time.Now()
 	recovered := func() bool {
 		t.Lock()
 		defer t.Unlock()
-		if slices.ContainsFunc(t.lastPrompt, now.After) {
+		if len(t.lastPrompt) < promptWrites || slices.ContainsFunc(t.lastPrompt, now.After) {
 			return false
 		}
 		for due := range t.open {
@@ -101,17 +163,22 @@ func (t *traffic) awaitRecovery() error {
 	return nil
 }
 
-// end waits for the open writes and their events. The history counts the events that never come.
+// end waits for the open requests, and for the events of the writes. The history counts the events that never come.
 func (t *traffic) end(result figures) {
-	t.stopped.Store(true)
+	t.stop()
 	t.running.Wait()
-	await(func() bool { return t.leases.history.caughtUp() && t.pods.history.caughtUp() }, patience)
-	delays := append(t.leases.history.delays(t.started), t.pods.history.delays(t.started)...)
+	for _, r := range t.resources() {
+		await(r.history.caughtUp, patience)
+	}
 	result["acknowledged"] = float64(t.acknowledged.Load())
-	result["failed"] = float64(len(t.latencies)) - result["acknowledged"]
+	result["failed"] = float64(t.failed.Load())
+	result["errors"] = float64(t.errors() - t.errorsBefore)
+	result["failed_reads"] = float64(t.failedReads.Load())
 	result["failed_lists"] = float64(t.failedLists.Load())
-	result["p50"], result["p99"] = percentile(t.latencies, 50), percentile(t.latencies, 99)
-	result["event_p50"], result["event_p99"] = percentile(delays, 50), percentile(delays, 99)
+	for name, times := range map[string][]time.Duration{"": t.smallWrites, "read_": t.gets, "event_": t.leases.history.delays(t.started)} {
+		result[name+"p50"], result[name+"p99"] = percentile(times, 50), percentile(times, 99)
+	}
+	result["longest"] = percentile(t.smallWrites, 100)
 }
 
 func await(condition func() bool, limit time.Duration) bool {

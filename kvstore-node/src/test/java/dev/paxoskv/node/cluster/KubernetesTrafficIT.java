@@ -9,27 +9,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the figure "kubeshape" of {@code src/bench/compare-etcd} at a small size. The script verifies writes and events. */
 @Tag("full")
 @EnabledOnOs(OS.LINUX)
 class KubernetesTrafficIT {
     private static final String OPTIONS =
-            "--only kubeshape --no-build --nodes 40 --rounds 1 --seconds 1 --settle 1 --warm-up 0";
+            "--only kubeshape --no-build --nodes 40 --rounds 1 --seconds 1 --settle 1 --rewrite 20 --warm-up 0";
 
-    @Test
-    void allPhasesEndWithoutErrors(@TempDir Path directory) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"3, the replacement of a member", "1, a new member"})
+    void allPhasesEndWithoutErrors(String members, String lastStep, @TempDir Path directory) throws Exception {
         assumeTrue(
                 Commands.succeeds("sh", "-c", "command -v python3 && command -v go && command -v openssl"),
                 "skipped: needs python3, go and openssl on the PATH");
         List<String> command = new ArrayList<>(List.of("python3", "-B", "src/bench/compare-etcd"));
         command.addAll(List.of(OPTIONS.split(" ")));
         String build = System.getenv().getOrDefault("NATIVE_PAXOSKV", "").isEmpty() ? "jvm" : "native";
-        command.addAll(List.of("--systems", build, "--work", directory.toString()));
+        command.addAll(List.of("--members", members, "--systems", build, "--work", directory.toString()));
         Path output = directory.resolve("output");
 
         Process script = new ProcessBuilder(command)
@@ -47,12 +49,15 @@ class KubernetesTrafficIT {
                 .content()
                 .containsSubsequence(
                         "| filling: CPU s |",
-                        "| steady writes: p99 ms |",
-                        "| a list of all pods: s |",
-                        "| writes after a compaction: p99 ms |",
+                        "| steady load: p99 ms |",
+                        "| a list: longest wait ms |",
+                        "| a compaction: p99 ms |",
                         "| a snapshot: s |",
-                        "| a follower's restart: s |",
+                        "| a restore: s |",
+                        "| a restart after a kill: s |",
+                        "| " + lastStep + ": s |",
                         "| failed writes | – | 0 |",
-                        "| missing events | – | 0 |");
+                        "| missing events | – | 0 |",
+                        "| stale reads or wrong lists | – | 0 |");
     }
 }
