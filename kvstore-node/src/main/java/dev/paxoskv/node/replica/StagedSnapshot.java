@@ -114,7 +114,9 @@ final class StagedSnapshot implements AutoCloseable {
                 if (length < 0 || length > Frame.MAX_BYTES) {
                     throw new SnapshotException(file + " is damaged: it has a frame of " + length + " bytes");
                 }
-                again.accept(in.readNBytes(length));
+                byte[] frame = new byte[length];
+                in.readFully(frame);
+                again.accept(frame);
                 readBytes.addAndGet(length);
             }
         } catch (EOFException cutShort) {

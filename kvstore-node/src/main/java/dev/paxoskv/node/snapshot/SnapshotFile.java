@@ -58,10 +58,8 @@ public final class SnapshotFile {
         if (index == 0) {
             requireSnapshot(envelope);
         }
-        byte[] content = exactly(FrameCodec.contentLength(envelope, index));
-        byte[] frame = Arrays.copyOf(envelope, envelope.length + content.length);
-        System.arraycopy(content, 0, frame, envelope.length, content.length);
-        return frame;
+        return fill(
+                Arrays.copyOf(envelope, envelope.length + FrameCodec.contentLength(envelope, index)), envelope.length);
     }
 
     /** Checks the file type before it uses the length, which is an arbitrary number in other files. */
@@ -95,13 +93,18 @@ public final class SnapshotFile {
     }
 
     private byte[] exactly(int length) throws IOException {
-        byte[] read = in.readNBytes(length);
-        if (read.length < length) {
+        return fill(new byte[length], 0);
+    }
+
+    /** Reads the rest of an array, and returns that array. */
+    private byte[] fill(byte[] array, int from) throws IOException {
+        int length = array.length - from;
+        if (in.readNBytes(array, from, length) < length) {
             throw cutShort();
         }
-        digest.update(read);
+        digest.update(array, from, length);
         bytes += length;
-        return read;
+        return array;
     }
 
     private SnapshotException cutShort() {

@@ -4,11 +4,13 @@ import dev.paxoskv.node.replica.peers.SnapshotPull;
 import dev.paxoskv.node.replica.peers.SnapshotPullException;
 import dev.paxoskv.node.snapshot.Frame;
 import dev.paxoskv.peer.v1.PeerGrpc;
-import dev.paxoskv.peer.v1.SnapshotFrame;
 import dev.paxoskv.peer.v1.SnapshotRequest;
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -20,11 +22,15 @@ import org.jspecify.annotations.Nullable;
  * A download of a snapshot, over a connection of its own, so that it does not delay other messages. The number of waiting
  * frames is limited by the number of requested ones.
  */
-final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<SnapshotRequest, SnapshotFrame> {
+final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<SnapshotRequest, byte[]> {
     /** Maximum number of frames in flight. */
     private static final int AHEAD = 4;
 
     private static final int MESSAGE_OVERHEAD_BYTES = 64;
+
+    private static final MethodDescriptor<SnapshotRequest, byte[]> PULL = PeerGrpc.getPullSnapshotMethod().toBuilder(
+                    PeerGrpc.getPullSnapshotMethod().getRequestMarshaller(), new FrameMarshaller())
+            .build();
 
     private final ManagedChannel channel;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
@@ -50,7 +56,7 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
             throw new SnapshotPullException(false, address + " is not a valid address: " + unusable.getMessage());
         }
         IncomingSnapshot begun = new IncomingSnapshot(channel);
-        PeerGrpc.newStub(channel).pullSnapshot(request, begun);
+        ClientCalls.asyncServerStreamingCall(channel.newCall(PULL, CallOptions.DEFAULT), request, begun);
         return begun;
     }
 
@@ -63,8 +69,8 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
     // --- network thread ---
 
     @Override
-    public void onNext(SnapshotFrame frame) {
-        events.add(new Event.Arrived(frame.getFrame().toByteArray()));
+    public void onNext(byte[] frame) {
+        events.add(new Event.Arrived(frame));
     }
 
     @Override
