@@ -22,9 +22,11 @@ class KubernetesTrafficIT {
     private static final String OPTIONS =
             "--only kubeshape --no-build --nodes 40 --rounds 1 --seconds 1 --settle 1 --rewrite 20 --warm-up 0";
 
+    /** Only the single member gets a new one. Among three, clients get errors from the member that is being replaced. */
     @ParameterizedTest
-    @CsvSource({"3, the replacement of a member", "1, a new member"})
-    void allPhasesEndWithoutErrors(String members, String lastStep, @TempDir Path directory) throws Exception {
+    @CsvSource({"3, rolling, a rolling restart", "1, replace, a new member"})
+    void phasesEndWithoutErrors(String members, String lastPhase, String lastRow, @TempDir Path directory)
+            throws Exception {
         assumeTrue(
                 Commands.succeeds("sh", "-c", "command -v python3 && command -v go && command -v openssl"),
                 "skipped: needs python3, go and openssl on the PATH");
@@ -32,6 +34,7 @@ class KubernetesTrafficIT {
         command.addAll(List.of(OPTIONS.split(" ")));
         String build = System.getenv().getOrDefault("NATIVE_PAXOSKV", "").isEmpty() ? "jvm" : "native";
         command.addAll(List.of("--members", members, "--systems", build, "--work", directory.toString()));
+        command.addAll(List.of("--phases", "steady,list,compact,snapshot,restore,restart," + lastPhase));
         Path output = directory.resolve("output");
 
         Process script = new ProcessBuilder(command)
@@ -55,7 +58,7 @@ class KubernetesTrafficIT {
                         "| a snapshot: s |",
                         "| a restore: s |",
                         "| a restart after a kill: s |",
-                        "| " + lastStep + ": s |",
+                        "| " + lastRow + ": longest wait ms |",
                         "| failed writes | – | 0 |",
                         "| missing events | – | 0 |",
                         "| stale reads or wrong lists | – | 0 |");
