@@ -234,7 +234,10 @@ class Run:
                 time.sleep(RECONNECT_SECONDS)
 
     def replace(self) -> None:
-        """Replaces a follower. A single member gets a second one instead."""
+        """Replaces a follower. A single member gets a second one instead.
+
+        Like a kill, the removal ends the writes that are open at that member. They fail only if their retries do.
+        """
         members, is_single = self.members, self.options.members == 1
         time.sleep(HEALTHY_SECONDS)
         leader = members.leader()
@@ -243,6 +246,8 @@ class Run:
             started = time.monotonic()
             if not is_single:
                 members.remove(leader, node)
+                figures["errors during the removal"] = self.ask("count")["errors"]
+                self.figures[FAILED_WRITES] -= figures["errors during the removal"]
             members.add(leader, node)
             figures["s"] = time.monotonic() - started
 

@@ -115,6 +115,7 @@ func (m *model) take(ctx context.Context, r request, result figures) (err error)
 		m.traffic = begin(m, r)
 	case "count":
 		result["acknowledged"] = float64(m.traffic.acknowledged.Load())
+		result["errors"] = float64(m.errors() - m.traffic.errorsBefore)
 	case "recover":
 		err = m.traffic.awaitRecovery()
 	case "end":

@@ -22,10 +22,9 @@ class KubernetesTrafficIT {
     private static final String OPTIONS =
             "--only kubeshape --no-build --nodes 40 --rounds 1 --seconds 1 --settle 1 --rewrite 20 --warm-up 0";
 
-    /** Only the single member gets a new one. Among three, clients get errors from the member that is being replaced. */
     @ParameterizedTest
-    @CsvSource({"3, rolling, a rolling restart", "1, replace, a new member"})
-    void phasesEndWithoutErrors(String members, String lastPhase, String lastRow, @TempDir Path directory)
+    @CsvSource({"3, 'rolling,replace', the replacement of a member", "1, replace, a new member"})
+    void phasesEndWithoutErrors(String members, String lastPhases, String lastRow, @TempDir Path directory)
             throws Exception {
         assumeTrue(
                 Commands.succeeds("sh", "-c", "command -v python3 && command -v go && command -v openssl"),
@@ -34,7 +33,7 @@ class KubernetesTrafficIT {
         command.addAll(List.of(OPTIONS.split(" ")));
         String build = System.getenv().getOrDefault("NATIVE_PAXOSKV", "").isEmpty() ? "jvm" : "native";
         command.addAll(List.of("--members", members, "--systems", build, "--work", directory.toString()));
-        command.addAll(List.of("--phases", "steady,list,compact,snapshot,restore,restart," + lastPhase));
+        command.addAll(List.of("--phases", "steady,list,compact,snapshot,restore,restart," + lastPhases));
         Path output = directory.resolve("output");
 
         Process script = new ProcessBuilder(command)

@@ -24,6 +24,9 @@ public final class EtcdErrors {
 
     private static final Logger LOG = Logger.getLogger(EtcdErrors.class);
 
+    /** This node does not serve, and the request had no effect. etcd's clients resume their streams after it. */
+    public static final Status NOT_SERVING = Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
+
     private EtcdErrors() {}
 
     /** An error of the store. */
@@ -66,7 +69,7 @@ public final class EtcdErrors {
     }
 
     static StatusRuntimeException serverStopped() {
-        return statusOf(RequestException.Kind.NOT_SERVING).asRuntimeException();
+        return NOT_SERVING.asRuntimeException();
     }
 
     /** Returns the status for any failure of a request. A defect keeps its cause, and does not show it to the client. */
@@ -117,7 +120,7 @@ public final class EtcdErrors {
             case NO_LEADER -> Status.UNAVAILABLE.withDescription("etcdserver: no leader");
             case OVERLOADED -> Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
             case UNKNOWN -> Status.UNAVAILABLE.withDescription("etcdserver: request timed out");
-            case NOT_SERVING -> Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
+            case NOT_SERVING -> NOT_SERVING;
         };
     }
 

@@ -74,7 +74,7 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
             call.setOnReadyThreshold(SMALL_BUFFER_BYTES);
         }
         int stream = CallAttributes.streamOf(call);
-        LimitedCall<Q, A> limited = new LimitedCall<>(call, connection, stream, scope, kind, budgets.memory());
+        LimitedCall<Q, A> limited = new LimitedCall<>(call, headers, connection, stream, scope, kind, budgets.memory());
         IncomingRequest request = IncomingRequest.KEY.get();
         if (request != null) { // requests over HTTP/1.1 have arrived
             request.belongsTo(limited, stream, deadlinesOf(connection.loop()));

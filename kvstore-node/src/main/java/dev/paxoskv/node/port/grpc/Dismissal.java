@@ -1,11 +1,11 @@
 package dev.paxoskv.node.port.grpc;
 
+import dev.paxoskv.node.api.etcd.EtcdErrors;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.grpc.Status;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -16,9 +16,6 @@ import java.util.function.BooleanSupplier;
  * <p>No interceptor between {@link CallLimits} and this one may wrap the call.
  */
 public final class Dismissal implements ServerInterceptor {
-    /** etcd's clients resume their streams after it. */
-    private static final Status STOPPED = Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
-
     private static final Set<String> EXPLAINING = Set.of(
             "etcdserverpb.Maintenance/Status",
             "etcdserverpb.Maintenance/Alarm",
@@ -34,7 +31,7 @@ public final class Dismissal implements ServerInterceptor {
 
     /** Ends the open streams. Other open calls get their own answers, because they may have taken effect. Any thread. */
     public void endStreams() {
-        streams.forEach(stream -> stream.reject(STOPPED));
+        streams.forEach(stream -> stream.reject(EtcdErrors.NOT_SERVING));
     }
 
     @Override
@@ -43,7 +40,7 @@ public final class Dismissal implements ServerInterceptor {
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         if (!EXPLAINING.contains(method.getFullMethodName())) {
             if (isOut.getAsBoolean()) {
-                call.close(STOPPED, new Metadata());
+                call.close(EtcdErrors.NOT_SERVING, new Metadata());
                 return new ServerCall.Listener<>() {};
             }
             if (!method.getType().serverSendsOneMessage()) {

@@ -40,6 +40,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private final CallKind kind;
     private final CallMemory memory;
     private final boolean oneAnswer;
+    private final boolean clientRetries;
     private final List<Scope> unread = new ArrayList<>(0);
 
     /** Lasts until the transport has closed the stream, which takes long if the client does not read. */
@@ -59,6 +60,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     LimitedCall(
             ServerCall<Q, A> call,
+            Metadata headers,
             ClientConnection connection,
             int stream,
             Scope scope,
@@ -70,6 +72,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         this.kind = kind;
 
         oneAnswer = call.getMethodDescriptor().getType().serverSendsOneMessage();
+        clientRetries = WriteRetries.applyTo(call.getMethodDescriptor(), headers);
         work = scope.onEnd(this::tellEnd);
         memory = connection.beginCall(stream, work, limits);
         Http2Intake intake = connection.intake();
@@ -196,7 +199,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             if (beforeClose != null) {
                 beforeClose.accept(status);
             }
-            super.close(status, trailers);
+            super.close(clientRetries ? WriteRetries.translate(status) : status, trailers);
         }
     }
 

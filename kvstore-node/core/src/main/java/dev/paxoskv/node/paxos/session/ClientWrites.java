@@ -284,21 +284,21 @@ final class ClientWrites<R> {
             }
         }
         late.forEach(sequence -> remove(sequence, new WriteOutcome.Unknown<>(), effects));
-        endUnsent(now, effects);
+        endUnsent(now, Failure.NO_LEADER, effects);
     }
 
-    /** Stops sending. */
+    /** Stops sending, because this node was removed. */
     void endUnsent(List<SessionEffect<R>> effects) {
-        endUnsent(Long.MAX_VALUE, effects);
+        endUnsent(Long.MAX_VALUE, Failure.REMOVED, effects);
     }
 
-    private void endUnsent(long now, List<SessionEffect<R>> effects) {
+    private void endUnsent(long now, Failure failure, List<SessionEffect<R>> effects) {
         for (Iterator<Pending> each = unsent.iterator(); each.hasNext(); ) {
             Pending write = each.next();
             if (write.deadline <= now) {
                 each.remove();
                 pendingBytes -= write.payload.length;
-                settle(write.request, new WriteOutcome.NotDone<>(Failure.NO_LEADER), effects);
+                settle(write.request, new WriteOutcome.NotDone<>(failure), effects);
             }
         }
     }

@@ -73,6 +73,8 @@ public sealed interface SessionEffect<R> {
     enum Failure {
         /** No leader was reached before the deadline. */
         NO_LEADER,
+        /** This node was removed from its cluster. */
+        REMOVED,
         /** A queue is full: retry later, with fewer requests. */
         OVERLOADED
     }

@@ -55,6 +55,15 @@ class SessionNodeTest {
                 .contains(new WriteSettled<>(2, new WriteOutcome.NotDone<>(SessionEffect.Failure.NO_LEADER)));
     }
 
+    @Test
+    void unsentWriteOfRemovedMemberFailsWithThatReason() {
+        follower.step(new SessionInput.Received<>(new Envelope(
+                genesis.cluster(), new MemberId(2), SELF, Envelope.PROTOCOL_VERSION, new Message.Removed(2))));
+
+        assertThat(writeUntilItsDeadline(1))
+                .contains(new WriteSettled<>(1, new WriteOutcome.NotDone<>(SessionEffect.Failure.REMOVED)));
+    }
+
     private List<SessionEffect<String>> writeUntilItsDeadline(long request) {
         int ticks = 250;
         List<SessionEffect<String>> effects = new ArrayList<>(
