@@ -40,7 +40,7 @@ public final class Op {
 
     /** Returns a get with another limit, up to 10,000. */
     public Op withLimit(int keys) {
-        return new Op(new TxnBody.Step(null, null, new TxnBody.Get(read().keys(), keys, read().keysOnly())));
+        return new Op(new TxnBody.Step(null, null, new TxnBody.Get(read().keys(), (long) keys, read().keysOnly())));
     }
 
     /** Returns a get that leaves the values empty. */

@@ -84,7 +84,13 @@ public final class ClassCommand {
 
         AdminWire.NewClass body() {
             return new AdminWire.NewClass(
-                    users, roles, prefixes.stream().map(Bytes::of).toList(), weight, maxRequests, maxBytes);
+                    null,
+                    users,
+                    roles,
+                    prefixes.stream().map(Bytes::of).toList(),
+                    weight == null ? null : Long.valueOf(weight),
+                    maxRequests,
+                    maxBytes);
         }
     }
 

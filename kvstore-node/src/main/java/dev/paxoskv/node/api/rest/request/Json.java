@@ -106,12 +106,11 @@ public final class Json implements ObjectMapperCustomizer {
         }
     }
 
-    /** Returns the value in a text; a missing node if it is blank. Errors name the cause and nothing of the parser. */
-    static JsonNode parse(String text) {
-        return parse(text, 0);
-    }
-
-    /** The same with room for a transaction of this many operations. */
+    /**
+     * Returns the value in a text; a missing node if it is blank. Errors name the cause and nothing of the parser.
+     *
+     * @param operations the limits leave room for a transaction of this many operations
+     */
     static JsonNode parse(String text, int operations) {
         int tokens = Math.max(MAX_TOKENS, TOKENS_OF_OPERATION * operations);
         try {

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.api.rest.request;
 
 import dev.paxoskv.client.internal.input.Durations;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +15,9 @@ public final class Parameters {
     /** The maximum size of a key in a URI; use gRPC for longer keys. */
     public static final int MAX_KEY_BYTES = 4096;
 
-    static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
 
-    static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{1,16}");
+    private static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{1,16}");
 
     private Parameters() {}
 
@@ -83,6 +83,15 @@ public final class Parameters {
         return id(name, text);
     }
 
+    /** Parses the lease of a key, which is 0 if it has none. */
+    public static long leaseOrZero(String name, String text) {
+        if (!HEXADECIMAL.matcher(text).matches()) {
+            throw Problem.invalid(
+                    "invalid " + name + " \"" + text + "\": expected the id of a lease, up to 16 hexadecimal digits");
+        }
+        return Long.parseUnsignedLong(text, 16);
+    }
+
     private static long id(String name, String text) {
         long id = HEXADECIMAL.matcher(text).matches() ? Long.parseUnsignedLong(text, 16) : 0;
         if (id == 0) {
@@ -105,11 +114,7 @@ public final class Parameters {
     /** Decodes base64 in either alphabet, with or without padding and line ends. */
     public static byte[] base64(String name, String text) {
         try {
-            return Base64.getUrlDecoder()
-                    .decode(text.replace('+', '-')
-                            .replace('/', '_')
-                            .replace("\r", "")
-                            .replace("\n", ""));
+            return Wire.base64(text);
         } catch (IllegalArgumentException _) {
             throw Problem.invalid(name + " is not valid base64");
         }

@@ -1,8 +1,9 @@
 package dev.paxoskv.node.api.rest.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.api.rest.request.Exchange;
-import dev.paxoskv.node.api.rest.request.JsonFields;
+import dev.paxoskv.node.api.rest.request.JsonBody;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.Queries;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 public class DecodeResource {
     private final Decoding decoding;
 
+    record Request(List<Encoded> items, boolean showSecrets) {}
+
+    record Encoded(Bytes value) {}
+
     /** The answer, with one item for each value. */
     public record Decoded(List<Item> items) {}
 
@@ -49,15 +54,15 @@ public class DecodeResource {
     @Measured("decode")
     public CompletionStage<Decoded> decode(RoutingContext http, byte[] body) {
         Queries.of(http);
-        JsonFields json = JsonFields.of(body, "items", "show_secrets");
-        List<JsonFields> items = json.objects("items", "value");
+        Request request = JsonBody.read(body, Request.class);
+        List<Encoded> items = request.items();
         if (items.isEmpty() || items.size() > 2) {
             throw Problem.invalid("invalid items: expected one or two values, got " + items.size());
         }
         return decoding.decode(
                 Exchange.context(http),
-                items.stream().map(item -> item.bytes("value")).toList(),
-                json.flag("show_secrets"),
+                items.stream().map(item -> item.value().toByteArray()).toList(),
+                request.showSecrets(),
                 views -> new Decoded(views.stream().map(DecodeResource::encode).toList()));
     }
 

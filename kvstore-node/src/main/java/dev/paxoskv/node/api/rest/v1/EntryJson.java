@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Keys with their values and revisions as JSON. */
+/**
+ * Keys with their values and revisions as JSON. It writes them without records, which would copy each value several
+ * times and make a list of binary values much slower.
+ */
 final class EntryJson {
     private EntryJson() {}
 

@@ -1,8 +1,13 @@
 package dev.paxoskv.node.api.rest.v1;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.api.rest.request.Json;
-import dev.paxoskv.node.api.rest.request.JsonFields;
+import dev.paxoskv.node.api.rest.request.JsonBody;
+import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.statemachine.command.Compare;
@@ -20,12 +25,15 @@ import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Transactions and their results as JSON. */
+/** Converts the body of a transaction to its operation, and writes its results. */
 final class TxnJson {
     private static final byte[] ONE_KEY = {};
-    private static final String[] KEYS = {"key", "prefix", "start"};
 
     private TxnJson() {}
 
@@ -35,109 +43,115 @@ final class TxnJson {
      * @throws ProblemException with the reason and the position of an error
      */
     static Txn parse(byte[] body, int maxOperations) {
-        JsonFields txn = JsonFields.ofTransaction(body, maxOperations, "compare", "success", "failure");
+        TxnBody txn = JsonBody.read(body, TxnBody.class, maxOperations);
         return new Txn(
-                txn
-                        .objects(
-                                "compare",
-                                "key",
-                                "operator",
-                                "version",
-                                "create_revision",
-                                "mod_revision",
-                                "lease",
-                                "value")
-                        .stream()
-                        .map(TxnJson::compare)
-                        .toList(),
-                operations(txn, "success"),
-                operations(txn, "failure"));
+                each("compare", txn.compare(), TxnJson::compare),
+                each("success", txn.success(), TxnJson::operation),
+                each("failure", txn.failure(), TxnJson::operation));
     }
 
-    private static Compare compare(JsonFields compare) {
-        byte[] key = compare.bytes("key");
-        Compare.Result relation = relation(compare);
-        String target = compare.oneOf("version", "create_revision", "mod_revision", "lease", "value");
-        return switch (target) {
-            case "version" -> Compare.number(key, Compare.Target.VERSION, relation, compare.number(target));
-            case "create_revision" ->
-                Compare.number(key, Compare.Target.CREATE_REVISION, relation, compare.number(target));
-            case "mod_revision" -> Compare.number(key, Compare.Target.MOD_REVISION, relation, compare.number(target));
-            case "lease" -> Compare.number(key, Compare.Target.LEASE, relation, compare.lease(target));
-            default -> Compare.value(key, relation, compare.bytes(target));
-        };
+    /** Converts each element, and passes its path for errors. */
+    private static <T, R> List<R> each(String name, List<T> elements, BiFunction<String, T, R> convert) {
+        return IntStream.range(0, elements.size())
+                .mapToObj(i -> convert.apply(name + "[" + i + "]", elements.get(i)))
+                .toList();
     }
 
-    private static Compare.Result relation(JsonFields compare) {
-        String operator = compare.text("operator", "=");
+    private static Compare compare(String path, TxnBody.Condition given) {
+        byte[] key = given.key().toByteArray();
+        Compare.Result relation = relation(path, requireNonNullElse(given.operator(), "="));
+        List<Compare> found = new ArrayList<>();
+        if (given.version() != null) {
+            found.add(Compare.number(key, Compare.Target.VERSION, relation, given.version()));
+        }
+        if (given.createRevision() != null) {
+            found.add(Compare.number(key, Compare.Target.CREATE_REVISION, relation, given.createRevision()));
+        }
+        if (given.modRevision() != null) {
+            found.add(Compare.number(key, Compare.Target.MOD_REVISION, relation, given.modRevision()));
+        }
+        if (given.lease() != null) {
+            found.add(Compare.number(key, Compare.Target.LEASE, relation, lease(path, given.lease())));
+        }
+        if (given.value() != null) {
+            found.add(Compare.value(key, relation, given.value().toByteArray()));
+        }
+        return only(found, path, "version, create_revision, mod_revision, lease, value");
+    }
+
+    private static Compare.Result relation(String path, String operator) {
         return switch (operator) {
             case "=" -> Compare.Result.EQUAL;
             case "!=" -> Compare.Result.NOT_EQUAL;
             case "<" -> Compare.Result.LESS;
             case ">" -> Compare.Result.GREATER;
-            default ->
-                throw Problem.invalid(
-                        "invalid " + compare.at("operator") + " \"" + operator + "\": expected =, !=, < or >");
+            default -> throw invalid(path + ".operator \"" + operator + "\"", "expected =, !=, < or >");
         };
     }
 
-    private static List<TxnOperation> operations(JsonFields txn, String branch) {
-        return txn.objects(branch, "put", "delete", "get").stream()
-                .map(TxnJson::operation)
-                .toList();
-    }
-
-    private static TxnOperation operation(JsonFields operation) {
-        return switch (operation.oneOf("put", "delete", "get")) {
-            case "put" -> put(operation.object("put", "key", "value", "lease"));
-            case "delete" -> {
-                JsonFields delete = operation.object("delete", "key", "prefix", "start", "end");
-                yield new DeleteRange(from(delete), rangeEnd(delete), false);
-            }
-            default -> {
-                JsonFields get = operation.object("get", "key", "prefix", "start", "end", "limit", "keys_only");
-                Range range = Range.of(from(get), rangeEnd(get)).withLimit(limit(get));
-                yield get.flag("keys_only") ? range.withKeysOnly() : range;
-            }
-        };
-    }
-
-    private static Put put(JsonFields put) {
-        long lease = put.has("lease") ? put.lease("lease") : 0;
-        return new Put(put.bytes("key"), put.bytes("value"), lease, false, false, false);
-    }
-
-    private static byte[] from(JsonFields keys) {
-        String name = keys.oneOf(KEYS);
-        byte[] from = keys.bytes(name);
-        if (from.length == 0) {
-            throw Problem.invalid("invalid " + keys.at(name) + ": must not be empty");
+    private static TxnOperation operation(String path, TxnBody.Step step) {
+        List<TxnOperation> found = new ArrayList<>();
+        TxnBody.Put put = step.put();
+        if (put != null) {
+            long lease = lease(path + ".put", put.lease());
+            found.add(new Put(put.key().toByteArray(), put.value().toByteArray(), lease, false, false, false));
         }
-        return from;
+        if (step.delete() != null) {
+            Range keys = range(path + ".delete", step.delete());
+            found.add(new DeleteRange(keys.key(), keys.rangeEnd(), false));
+        }
+        if (step.get() != null) {
+            found.add(get(path + ".get", step.get()));
+        }
+        return only(found, path, "put, delete, get");
     }
 
-    private static byte[] rangeEnd(JsonFields keys) {
-        boolean bounded = keys.has("start");
-        if (bounded != keys.has("end")) {
-            throw Problem.invalid("invalid " + keys.at(bounded ? "start" : "end") + ": expected start and end");
-        }
-        if (bounded) {
-            byte[] end = keys.bytes("end");
-            if (end.length == 0) {
-                throw Problem.invalid("invalid " + keys.at("end") + ": must not be empty");
-            }
-            return end;
-        }
-        return keys.has("prefix") ? Keys.prefixEnd(keys.bytes("prefix")) : ONE_KEY;
+    private static long lease(String path, @Nullable String id) {
+        return id == null ? 0 : Parameters.leaseOrZero(path + ".lease", id);
     }
 
-    private static long limit(JsonFields get) {
-        long limit = get.number("limit", ListRequest.DEFAULT_LIMIT);
+    private static Range get(String path, TxnBody.Get get) {
+        long limit = requireNonNullElse(get.limit(), (long) ListRequest.DEFAULT_LIMIT);
         if (limit < 1 || limit > ListRequest.MAX_LIMIT) {
-            throw Problem.invalid(
-                    "invalid " + get.at("limit") + " " + limit + ": expected 1 to " + ListRequest.MAX_LIMIT);
+            throw invalid(path + ".limit " + limit, "expected 1 to " + ListRequest.MAX_LIMIT);
         }
-        return limit;
+        Range range = range(path, get.keys()).withLimit(limit);
+        return requireNonNullElse(get.keysOnly(), false) ? range.withKeysOnly() : range;
+    }
+
+    private static Range range(String path, TxnBody.Keys keys) {
+        List<Range> found = new ArrayList<>();
+        if (keys.key() != null) {
+            found.add(Range.of(notEmpty(path + ".key", keys.key()), ONE_KEY));
+        }
+        if (keys.prefix() != null) {
+            byte[] prefix = notEmpty(path + ".prefix", keys.prefix());
+            found.add(Range.of(prefix, Keys.prefixEnd(prefix)));
+        }
+        if (keys.start() != null && keys.end() != null) {
+            found.add(Range.of(notEmpty(path + ".start", keys.start()), notEmpty(path + ".end", keys.end())));
+        } else if (keys.start() != null || keys.end() != null) {
+            throw invalid(path + (keys.start() != null ? ".start" : ".end"), "expected start and end");
+        }
+        return only(found, path, "key, prefix, start");
+    }
+
+    private static byte[] notEmpty(String path, Bytes key) {
+        if (key.size() == 0) {
+            throw invalid(path, "must not be empty");
+        }
+        return key.toByteArray();
+    }
+
+    private static <T> T only(List<T> found, String path, String names) {
+        if (found.size() != 1) {
+            throw invalid(path, "expected exactly one of " + names);
+        }
+        return found.getFirst();
+    }
+
+    private static ProblemException invalid(String what, String cause) {
+        return Problem.invalid("invalid " + what + ": " + cause);
     }
 
     /**

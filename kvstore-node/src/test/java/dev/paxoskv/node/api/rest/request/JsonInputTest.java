@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.paxoskv.client.internal.wire.AlsoNumber;
 import dev.paxoskv.client.internal.wire.Texts;
+import dev.paxoskv.client.model.Bytes;
 import java.nio.charset.Charset;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -22,18 +24,20 @@ class JsonInputTest {
     @Texts
     record Strings(
             String value,
-            String ttl,
+            @AlsoNumber(floating = true) String ttl,
             String id,
             @JsonAlias("peer") String peerAddress) {}
 
     record Typed(String name, @Nullable String password, long maxKeys) {}
+
+    record Value(Bytes value) {}
 
     private static Strings texts(byte[] body) {
         return JsonBody.read(body, Strings.class);
     }
 
     private static byte[] value(byte[] body) {
-        return JsonFields.of(body, "value").bytes("value");
+        return JsonBody.read(body, Value.class).value().toByteArray();
     }
 
     private static String rejection(ThrowingCallable parse) {
@@ -109,12 +113,12 @@ class JsonInputTest {
 
     @Test
     void aHexadecimalIdIsNotANumber() {
-        assertThat(rejection(() -> texts("{\"id\":10}".getBytes(UTF_8)))).contains("must be a string");
+        assertThat(rejection(() -> texts("{\"id\":10}".getBytes(UTF_8)))).isEqualTo("invalid id: expected a string");
     }
 
     @Test
     void onlyBytesHaveAFormInBase64() {
-        assertThat(rejection(() -> JsonFields.of("{\"password_base64\":\"YQ==\"}".getBytes(UTF_8), "password")))
+        assertThat(rejection(() -> JsonBody.read("{\"password_base64\":\"YQ==\"}".getBytes(UTF_8), Typed.class)))
                 .contains("unknown field password_base64");
     }
 
@@ -128,10 +132,11 @@ class JsonInputTest {
     @Test
     void aDeprecatedAliasWorksButIsNotSuggested() {
         assertThat(texts("{\"peer\":\"a\"}".getBytes(UTF_8)).peerAddress()).isEqualTo("a");
+        assertThat(rejection(() -> texts("{\"peer\":1}".getBytes(UTF_8)))).isEqualTo("invalid peer: expected a string");
         assertThat(rejection(() -> texts("{\"peer\":\"a\",\"peer_address\":\"a\"}".getBytes(UTF_8))))
                 .isEqualTo("give the field peer_address or its deprecated alias peer, not both");
         assertThat(rejection(() -> texts("{\"pear\":\"a\"}".getBytes(UTF_8))))
-                .isEqualTo("unknown field 'pear'; allowed fields: value, ttl, id, peer_address");
+                .isEqualTo("unknown field pear: expected value, ttl, id, peer_address");
     }
 
     @Test

@@ -75,12 +75,13 @@ public final class AdminWire {
             long maxRequestsPerSecond,
             long maxBytesPerSecond) {}
 
-    /** The body for a class whose weight may be the default of the server. */
+    /** The body that sets a class. A {@link ClassRule} is a valid one too. Each number has a default. */
     public record NewClass(
+            @Nullable String name,
             List<String> users,
             List<String> roles,
             List<Bytes> prefixes,
-            @Nullable Integer weight,
-            @JsonFormat(shape = NUMBER) long maxRequestsPerSecond,
-            @JsonFormat(shape = NUMBER) long maxBytesPerSecond) {}
+            @JsonFormat(shape = NUMBER) @Nullable Long weight,
+            @JsonFormat(shape = NUMBER) @Nullable Long maxRequestsPerSecond,
+            @JsonFormat(shape = NUMBER) @Nullable Long maxBytesPerSecond) {}
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.paxoskv.client.model.Bytes;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -32,11 +33,13 @@ public final class Layout {
     /**
      * A component of the record.
      *
+     * @param base64Name null unless it has {@code Bytes}
      * @param type that of the elements, if it is a list
      */
     public record Field(
             String name,
             @Nullable String alias,
+            @Nullable String base64Name,
             Class<?> type,
             boolean list,
             boolean nullable,
@@ -77,12 +80,15 @@ public final class Layout {
         accessor.setAccessible(true);
         JsonAlias alias = accessor.getAnnotation(JsonAlias.class);
         JsonFormat format = accessor.getAnnotation(JsonFormat.class);
+        String name = CAPITAL.matcher(component.getName()).replaceAll("_$0").toLowerCase(Locale.ROOT);
+        Class<?> type = component.getGenericType() instanceof ParameterizedType list
+                ? (Class<?>) list.getActualTypeArguments()[0]
+                : component.getType();
         return new Field(
-                CAPITAL.matcher(component.getName()).replaceAll("_$0").toLowerCase(Locale.ROOT),
+                name,
                 alias == null ? null : alias.value()[0],
-                component.getGenericType() instanceof ParameterizedType list
-                        ? (Class<?>) list.getActualTypeArguments()[0]
-                        : component.getType(),
+                type == Bytes.class ? name + Wire.BASE64 : null,
+                type,
                 component.getType() == List.class,
                 component.getAnnotatedType().isAnnotationPresent(Nullable.class),
                 accessor.isAnnotationPresent(JsonUnwrapped.class),
@@ -101,6 +107,29 @@ public final class Layout {
 
     public @Nullable Texts texts() {
         return texts;
+    }
+
+    /** Whether a JSON field belongs to this record. */
+    boolean accepts(String name) {
+        for (Field field : fields) {
+            if (field.unwrapped()
+                    ? of(field.type()).accepts(name)
+                    : name.equals(field.name()) || name.equals(field.alias()) || name.equals(field.base64Name())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the names that an error suggests, which excludes the deprecated ones. */
+    List<String> names() {
+        List<String> names = new ArrayList<>();
+        fields.forEach(
+                field -> names.addAll(field.unwrapped() ? of(field.type()).names() : List.of(field.name())));
+        if (texts != null) {
+            names.removeAll(List.of(texts.deprecated()));
+        }
+        return names;
     }
 
     /** Returns a record with a value for each field. */

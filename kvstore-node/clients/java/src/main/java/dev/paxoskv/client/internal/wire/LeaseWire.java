@@ -8,7 +8,7 @@ public final class LeaseWire {
 
     /** An empty id lets the server choose one. */
     @Texts
-    public record Grant(String ttl, String id) {}
+    public record Grant(@AlsoNumber(floating = true) String ttl, String id) {}
 
     public record Granted(String id, long ttl) {}
 

@@ -1,6 +1,7 @@
 package dev.paxoskv.client.internal.wire;
 
 import static com.fasterxml.jackson.annotation.JsonFormat.Shape.BINARY;
+import static com.fasterxml.jackson.annotation.JsonFormat.Shape.NUMBER;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -10,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The body of {@code POST /txn}. */
 public record TxnBody(List<Condition> compare, List<Step> success, List<Step> failure) {
-    /** Has exactly one of the fields after the operator. */
+    /** Has exactly one of the fields after the operator, whose default is "=". */
     public record Condition(
             @JsonFormat(shape = BINARY) Bytes key,
-            String operator,
+            @Nullable String operator,
             @Nullable Long version,
             @Nullable Long createRevision,
             @Nullable Long modRevision,
-            @Nullable String lease,
+            @AlsoNumber @Nullable String lease,
             @JsonFormat(shape = BINARY) @Nullable Bytes value) {}
 
     /** Has exactly one field. */
@@ -29,7 +30,7 @@ public record TxnBody(List<Condition> compare, List<Step> success, List<Step> fa
     public record Put(
             @JsonFormat(shape = BINARY) Bytes key,
             @JsonFormat(shape = BINARY) Bytes value,
-            @Nullable String lease) {}
+            @AlsoNumber @Nullable String lease) {}
 
     /** A key, a prefix, or a start and an end. */
     public record Keys(
@@ -40,6 +41,6 @@ public record TxnBody(List<Condition> compare, List<Step> success, List<Step> fa
 
     public record Get(
             @JsonUnwrapped Keys keys,
-            @Nullable Integer limit,
+            @JsonFormat(shape = NUMBER) @Nullable Long limit,
             @Nullable Boolean keysOnly) {}
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Base64;
 import java.util.Set;
 
 /**
@@ -22,6 +23,8 @@ import java.util.Set;
  *   <li>A null is left out, except with {@code @JsonInclude}.
  *   <li>Unknown fields are ignored. A missing one is null if it is {@code @Nullable}, else 0, false or empty.
  * </ul>
+ *
+ * <p>The server reads requests {@linkplain #readStrictly strictly}, because a misspelled condition must not be ignored.
  */
 public final class Wire {
     static final String BASE64 = "_base64";
@@ -57,10 +60,27 @@ public final class Wire {
 
     /** The same for a parsed document. */
     public static <T> T read(JsonNode json, Class<T> type) {
-        if (!json.isObject()) {
-            throw new IllegalArgumentException("expected a JSON object");
-        }
-        return type.cast(RecordReader.read(json, type));
+        return RecordReader.LENIENT.read(json, type);
+    }
+
+    /**
+     * Returns the record in a request. Unknown fields, nulls, and a field under two of its names are errors. A number
+     * has up to 18 digits and no sign. A {@code long} and {@code Bytes} are required, unless they are nullable.
+     *
+     * @throws IllegalArgumentException with a message for the client, which names the field
+     */
+    public static <T> T readStrictly(JsonNode json, Class<T> type) {
+        return RecordReader.STRICT.read(json, type);
+    }
+
+    /**
+     * Decodes the base64 of a request: in either alphabet, with or without padding and line ends.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
+    public static byte[] base64(String text) {
+        String urlSafe = text.replace('+', '-').replace('/', '_');
+        return Base64.getUrlDecoder().decode(urlSafe.replace("\r", "").replace("\n", ""));
     }
 
     /** Whether a document is an object with one of these fields. Reads only up to the first of them. */

@@ -11,6 +11,7 @@ import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.client.model.LeaseInfo;
 import dev.paxoskv.client.model.MemberInfo;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WireTest {
@@ -51,6 +52,48 @@ class WireTest {
     void aTransactionAvoidsLongEscapes() {
         assertThat(write(new TxnBody.Put(Bytes.of("a"), Bytes.of(new byte[3]), null)))
                 .isEqualTo("{'key':'a','value_base64':'AAAA'}");
+    }
+
+    private static <T> T strictly(String json, Class<T> type) {
+        return Wire.readStrictly(Wire.tree(json.replace('\'', '"').getBytes(UTF_8)), type);
+    }
+
+    @Test
+    void aRequestMayUseNumbersAndEitherAlphabet() {
+        assertThat(strictly("{'key':'a','value_base64':'_/8\\r\\n','lease':10}", TxnBody.Put.class))
+                .isEqualTo(new TxnBody.Put(Bytes.of("a"), Bytes.of(new byte[] {-1, -1}), "10"));
+        assertThat(strictly("{'revision':999999999999999999}", AdminWire.Compaction.class)
+                        .revision())
+                .isEqualTo(999_999_999_999_999_999L);
+    }
+
+    @Test
+    void onlyARequestMustBeExact() {
+        Map.of(
+                        "{'failure':[{'get':{'key':'a','limt':1}}]}",
+                        "unknown field failure[0].get.limt: expected key, prefix, start, end, limit, keys_only",
+                        "{'compare':null}",
+                        "invalid compare: expected an array",
+                        "{'compare':[{'version':1}]}",
+                        "invalid compare[0].key: expected key or key_base64",
+                        "{'success':[{'delete':{'key':'a','key_base64':'YQ=='}}]}",
+                        "invalid success[0].delete.key: expected key or key_base64",
+                        "{'compare':[{'key':'a','version':-1}]}",
+                        "invalid compare[0].version -1: expected an integer of 0 or more",
+                        "{'compare':[{'key':'a','version':1000000000000000000}]}",
+                        "invalid compare[0].version 1000000000000000000: expected an integer of 0 or more")
+                .forEach((json, message) -> {
+                    assertThat(read(json, TxnBody.class)).isNotNull();
+                    assertThatIllegalArgumentException()
+                            .isThrownBy(() -> strictly(json, TxnBody.class))
+                            .withMessage(message);
+                });
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> strictly("{}", AdminWire.Compaction.class))
+                .withMessage("invalid revision: expected an integer of 0 or more");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> strictly("{'key':'a','value':'','lease':10.0}", TxnBody.Put.class))
+                .withMessage("invalid lease: expected a string");
     }
 
     @Test

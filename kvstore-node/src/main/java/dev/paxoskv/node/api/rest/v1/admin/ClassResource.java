@@ -1,13 +1,15 @@
 package dev.paxoskv.node.api.rest.v1.admin;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.paxoskv.client.internal.wire.AdminWire.ClassList;
 import dev.paxoskv.client.internal.wire.AdminWire.ClassRule;
+import dev.paxoskv.client.internal.wire.AdminWire.NewClass;
 import dev.paxoskv.client.internal.wire.Revision;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.node.api.rest.request.Exchange;
-import dev.paxoskv.node.api.rest.request.JsonFields;
+import dev.paxoskv.node.api.rest.request.JsonBody;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.service.Classes;
@@ -49,29 +51,26 @@ public class ClassResource {
     @Path("/{name}")
     public CompletionStage<Revision> set(RoutingContext http, @RestPath String name, byte[] body) {
         Exchange.of(http).target().requireOnly();
-        JsonFields json = JsonFields.of(
-                body,
-                "name",
-                "users",
-                "roles",
-                "prefixes",
-                "weight",
-                "max_requests_per_second",
-                "max_bytes_per_second");
+        return classes.set(context(http), parse(name, body)).thenApply(Revision::new);
+    }
+
+    private static RequestClass parse(String name, byte[] body) {
+        NewClass given = JsonBody.read(body, NewClass.class);
+        long weight = requireNonNullElse(given.weight(), (long) RequestClass.DEFAULT_WEIGHT);
         RequestClass rule = new RequestClass(
                 name,
-                json.texts("users"),
-                json.texts("roles"),
-                json.byteStrings("prefixes"),
-                Math.clamp(json.number("weight", RequestClass.DEFAULT_WEIGHT), 0, Integer.MAX_VALUE),
-                json.number("max_requests_per_second", 0),
-                json.number("max_bytes_per_second", 0));
-        String problem =
-                json.text("name", name).equals(name) ? rule.problem() : "the body has another name than the path";
+                given.users(),
+                given.roles(),
+                given.prefixes().stream().map(Bytes::toByteArray).toList(),
+                Math.clamp(weight, 0, Integer.MAX_VALUE),
+                requireNonNullElse(given.maxRequestsPerSecond(), 0L),
+                requireNonNullElse(given.maxBytesPerSecond(), 0L));
+        boolean sameName = given.name() == null || given.name().equals(name);
+        String problem = sameName ? rule.problem() : "the body has another name than the path";
         if (problem != null) {
             throw Problem.invalidClass(name, problem);
         }
-        return classes.set(context(http), rule).thenApply(Revision::new);
+        return rule;
     }
 
     /** Removes a class. */
