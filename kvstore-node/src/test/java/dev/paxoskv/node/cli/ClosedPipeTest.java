@@ -25,7 +25,7 @@ class ClosedPipeTest {
     private static final String FULL = "exec >/dev/full";
     private static final String KEY = "{\"key\":\"k\",\"value\":\"v\"}\n";
 
-    private final FakeNode node = new FakeNode().holding("k", "v");
+    private final FakeNode node = new FakeNode().answeringTo("GET /api/v1/kv", 200, "{\"items\":[" + KEY + "]}");
 
     @TempDir
     Path directory;
@@ -62,7 +62,7 @@ class ClosedPipeTest {
     /** The reader of this pipe is still there, so it would take a part of the value for the whole. */
     @Test
     void aFullPipeThatDoesNotBlockIsReported() {
-        node.holding("large", new byte[4 << 20]);
+        node.answering(200, "application/octet-stream", new byte[4 << 20]);
 
         assertEnds(
                 run("mkfifo pipe; exec 3<>pipe >pipe; dd oflag=nonblock count=0 2>/dev/null", "", "get large"),
@@ -95,8 +95,10 @@ class ClosedPipeTest {
 
     @Test
     void aScriptRunsToItsEnd() {
+        node.answering(200, "text/plain", "v").answering(200, "text/plain", "");
+
         assertEnds(run(CLOSED, "get k\ndel k\n", "shell"), "");
-        assertThat(node.value("k")).isNull();
+        assertThat(node.requests()).containsExactly("GET /api/v1/kv/k", "DELETE /api/v1/kv/k");
     }
 
     @ParameterizedTest

@@ -65,7 +65,11 @@ public record CommandLineRun(int exitCode, byte[] output, String errors) {
 
     /** Runs a command in this process, and returns its exit code. */
     public static int execute(InputStream in, OutputStream out, OutputStream err, String... arguments) {
-        Console console = new Console(in, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
+        return execute(
+                new Console(in, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8)), arguments);
+    }
+
+    public static int execute(Console console, String... arguments) {
         return PaxosKv.commandLine(console, arguments).execute(arguments);
     }
 

@@ -2,37 +2,44 @@ package dev.paxoskv.node.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLDecoder;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A server with the part of the REST API that the commands need. It stores keys in a map, and tests can set its answers. */
+/**
+ * A server for answers that the real API of the tests cannot give: failures, and the views of other members and
+ * releases. It records each request. If it is in front of the real API, it passes on those without a scripted answer.
+ */
 public final class FakeNode implements AutoCloseable {
-    private static final String KEY_PATH = "/api/v1/kv/";
+    /** Each connection has its own. */
+    private static final Set<String> OWN_HEADERS = Set.of("connection", "content-length", "host", "transfer-encoding");
 
     private final HttpServer server;
-    private final TreeMap<String, Stored> store = new TreeMap<>();
     private final List<String> requests = new ArrayList<>();
     private final Queue<Reply> scripted = new ArrayDeque<>();
     private final Map<String, Queue<Scripted>> scriptedFor = new HashMap<>();
     private final List<String> bodies = new ArrayList<>();
     private final List<String> lastEventIds = new ArrayList<>();
     private final List<String> authorizations = new ArrayList<>();
-    private long revision = 1;
     private String cluster = "{}";
+    private @Nullable Upstream upstream;
 
     public FakeNode() {
         try {
@@ -42,6 +49,14 @@ public final class FakeNode implements AutoCloseable {
         }
         server.createContext("/", this::handle);
         server.start();
+    }
+
+    /** Passes requests on to the API at this URL. Their answers must end, so a watch cannot pass. */
+    public synchronized FakeNode inFrontOf(String url) {
+        upstream = new Upstream(
+                url,
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
+        return this;
     }
 
     public String url() {
@@ -98,23 +113,10 @@ public final class FakeNode implements AutoCloseable {
         return List.copyOf(authorizations);
     }
 
+    /** Sets the answer to all later requests for {@code /api/v1/cluster}, at a node that passes none on. */
     public synchronized FakeNode saysOfItsCluster(String json) {
         cluster = json;
         return this;
-    }
-
-    public synchronized FakeNode holding(String key, byte[] value) {
-        write(key, value);
-        return this;
-    }
-
-    public FakeNode holding(String key, String value) {
-        return holding(key, value.getBytes(UTF_8));
-    }
-
-    public synchronized byte @Nullable [] value(String key) {
-        Stored stored = store.get(key);
-        return stored == null ? null : stored.value();
     }
 
     /** Method and raw target of each request so far. */
@@ -125,6 +127,9 @@ public final class FakeNode implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        if (upstream != null) {
+            upstream.client().shutdownNow();
+        }
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -141,7 +146,7 @@ public final class FakeNode implements AutoCloseable {
         exchange.close();
     }
 
-    private synchronized Reply answer(HttpExchange exchange, byte[] body) {
+    private synchronized Reply answer(HttpExchange exchange, byte[] body) throws IOException {
         String method = exchange.getRequestMethod();
         requests.add(method + " " + exchange.getRequestURI());
         bodies.add(new String(body, UTF_8));
@@ -159,108 +164,43 @@ public final class FakeNode implements AutoCloseable {
             known.effect().run();
             return known.reply();
         }
-        if (path.equals("/api/v1/cluster")) {
-            return Reply.json(cluster);
+        if (upstream != null) {
+            return upstream.forward(exchange, body);
         }
-        if (path.equals("/api/v1/kv")) {
-            return list(query(exchange));
+        return path.equals("/api/v1/cluster") ? Reply.json(cluster) : Reply.UNSCRIPTED;
+    }
+
+    private record Upstream(String url, HttpClient client) {
+        Reply forward(HttpExchange exchange, byte[] body) throws IOException {
+            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + exchange.getRequestURI()))
+                    .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
+            passed(exchange.getRequestHeaders()).forEach(request::header);
+            try {
+                HttpResponse<byte[]> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+                return new Reply(answer.statusCode(), passed(answer.headers().map()), answer.body());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException(e);
+            }
         }
-        String key = decode(path.substring(KEY_PATH.length()));
-        return switch (method) {
-            case "GET" -> read(key);
-            case "PUT" -> putIf(key, body, exchange.getRequestHeaders());
-            case "DELETE" -> delete(key);
-            default -> Reply.problem(400, "no such method here");
-        };
-    }
 
-    private Reply read(String key) {
-        Stored stored = store.get(key);
-        return stored == null ? Reply.problem(404, "key not found") : new Reply(200, headers(stored), stored.value());
-    }
-
-    private Reply putIf(String key, byte[] value, Headers headers) {
-        Stored old = store.get(key);
-        String wanted = headers.getFirst("If-Match");
-        boolean holds = wanted == null || (old != null && wanted.equals("\"" + old.modRevision() + "\""));
-        if (!holds || (old != null && headers.containsKey("If-None-Match"))) {
-            return Reply.problem(412, "the condition does not hold");
+        private static Map<String, String> passed(Map<String, List<String>> headers) {
+            return headers.entrySet().stream()
+                    .filter(header -> !OWN_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT)))
+                    .collect(Collectors.toMap(Map.Entry::getKey, header -> String.join(", ", header.getValue())));
         }
-        return new Reply(200, headers(write(key, value)), new byte[0]);
     }
-
-    private Reply delete(String key) {
-        if (store.remove(key) == null) {
-            return Reply.problem(404, "key not found");
-        }
-        revision++;
-        return new Reply(200, Map.of("X-KV-Revision", Long.toString(revision)), new byte[0]);
-    }
-
-    private Stored write(String key, byte[] value) {
-        revision++;
-        Stored old = store.get(key);
-        Stored stored = new Stored(
-                value, old == null ? revision : old.createRevision(), revision, old == null ? 1 : old.version() + 1);
-        store.put(key, stored);
-        return stored;
-    }
-
-    /** Returns a page of keys. The cursor is the last key of the page. */
-    private Reply list(Map<String, String> query) {
-        String prefix = query.getOrDefault("prefix", "");
-        int limit = Integer.parseInt(query.getOrDefault("limit", "1000"));
-        String after = query.getOrDefault("cursor", "");
-        List<String> all = store.keySet().stream()
-                .filter(key -> key.startsWith(prefix) && key.compareTo(after) > 0)
-                .toList();
-        List<String> page = all.subList(0, Math.min(limit, all.size()));
-        String items = String.join(",", page.stream().map(FakeNode::item).toList());
-        String cursor = page.size() == all.size() ? "" : ",\"cursor\":\"" + page.getLast() + "\"";
-        return Reply.json("{\"revision\":\"%d\",\"items\":[%s]%s}".formatted(revision, items, cursor));
-    }
-
-    /** A key that begins with a replacement character stands for one that is not UTF-8. */
-    private static String item(String key) {
-        return key.startsWith("\ufffd")
-                ? "{\"key_base64\":\"/w==\"}"
-                : "{\"key\":\"" + key.replace("\\", "\\\\").replace("\n", "\\n") + "\"}";
-    }
-
-    private Map<String, String> headers(Stored stored) {
-        return Map.of(
-                "ETag", "\"" + stored.modRevision() + "\"",
-                "X-KV-Create-Revision", Long.toString(stored.createRevision()),
-                "X-KV-Version", Long.toString(stored.version()),
-                "X-KV-Revision", Long.toString(revision));
-    }
-
-    private static Map<String, String> query(HttpExchange exchange) {
-        Map<String, String> parameters = new TreeMap<>();
-        String query = exchange.getRequestURI().getRawQuery();
-        for (String parameter : query == null ? new String[0] : query.split("&", -1)) {
-            int equals = parameter.indexOf('=');
-            parameters.put(parameter.substring(0, equals), decode(parameter.substring(equals + 1)));
-        }
-        return parameters;
-    }
-
-    private static String decode(String text) {
-        return URLDecoder.decode(text.replace("+", "%2B"), UTF_8);
-    }
-
-    private record Stored(byte[] value, long createRevision, long modRevision, long version) {}
 
     private record Scripted(Reply reply, Runnable effect) {}
 
     private record Reply(int status, Map<String, String> headers, byte[] body) {
+        static final Reply UNSCRIPTED = new Reply(
+                404,
+                Map.of("Content-Type", "application/problem+json"),
+                "{\"detail\":\"the test has scripted no answer\",\"outcome\":\"none\"}".getBytes(UTF_8));
+
         static Reply json(String json) {
             return new Reply(200, Map.of("Content-Type", "application/json"), json.getBytes(UTF_8));
-        }
-
-        static Reply problem(int status, String detail) {
-            String json = "{\"status\":%d,\"detail\":\"%s\",\"outcome\":\"none\"}".formatted(status, detail);
-            return new Reply(status, Map.of("Content-Type", "application/problem+json"), json.getBytes(UTF_8));
         }
     }
 }

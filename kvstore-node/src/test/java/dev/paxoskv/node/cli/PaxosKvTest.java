@@ -143,4 +143,11 @@ class PaxosKvTest {
         }
         assertThat(CommandLineRun.of("put", "", "v").errors()).contains("key must not be empty");
     }
+
+    @Test
+    void theVersionTakesTheFormatButIgnoresTheConnection() {
+        assertThat(CommandLineRun.of("--user", "-ops", "-o", "raw", "--timeout=1", "version")
+                        .text())
+                .isEqualTo(PaxosKv.VERSION + "\n");
+    }
 }

@@ -56,7 +56,7 @@ class ArchiverFaultsTest {
     @Test
     void unreachableBucketIsNotTakenForAnEmptyOne() {
         try (FakeNode bucket = new FakeNode()) {
-            for (int attempt = 0; attempt < 20; attempt++) {
+            for (int attempt = 0; attempt < 200; attempt++) { // more than all retries of the client together
                 bucket.answering(0, "", "");
             }
             BucketSettings.use(bucket.url());

@@ -166,20 +166,6 @@ class BenchCommandTest {
     }
 
     @Test
-    void restIsMeasuredToo() throws Exception {
-        try (FakeNode node = new FakeNode()) {
-            CommandLineRun run =
-                    bench("--target", "rest", "--workload", "mix", "--endpoints", node.url(), "-o", "json");
-
-            assertThat(run.exitCode()).as(run.errors() + run.text()).isEqualTo(ExitCode.OK);
-            assertThat(json(run).path("operations").asLong()).isPositive();
-            assertThat(node.requests())
-                    .contains("PUT /api/v1/kv/bench%2F0000000000")
-                    .anyMatch(request -> request.startsWith("GET /api/v1/kv/bench%2F"));
-        }
-    }
-
-    @Test
     void translatesOperationsForTheJsonGateway() {
         EtcdJsonDialect dialect = new EtcdJsonDialect();
         BenchOperation get = new BenchOperation.Get(new byte[] {'k'}, false);

@@ -55,7 +55,7 @@ class LoginOptionsTest {
     @Test
     void readsATokenFileForEachRequest(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("token");
-        try (FakeNode node = new FakeNode().holding("k", "v")) {
+        try (FakeNode node = new FakeNode()) {
             EndpointOptions options = options("--token-file", file.toString(), "--endpoints", node.url());
             try (Http http = options.http()) {
                 for (String content : List.of("\ufeffold\r\n", "", "new")) {

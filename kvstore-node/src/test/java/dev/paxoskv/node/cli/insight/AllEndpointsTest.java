@@ -30,7 +30,7 @@ class AllEndpointsTest {
     }
 
     private static void says(FakeNode node, String cluster, String state, String detail, String report) {
-        node.holding("health", "")
+        node.answeringTo("GET /api/v1/kv/health", 200, "")
                 .answeringTo(STATUS, 200, report)
                 .answeringTo("GET /api/v1/cluster/timeline", 200, "{}");
         node.saysOfItsCluster("""

@@ -94,24 +94,6 @@ class WatchCommandTest {
     }
 
     @Test
-    void jsonHasOneObjectForEachChange() {
-        first.answering(200, STREAM, START + DELETE);
-
-        assertThat(watch("--prefix", "a", "--limit", "1", "-o", "json").text())
-                .isEqualTo("{\"revision\":\"9\",\"type\":\"delete\",\"key\":\"a\"}\n");
-    }
-
-    @Test
-    void aCompactedRevisionEndsTheCommand() {
-        first.answeringProblem(410, "{\"detail\":\"that revision was compacted\",\"outcome\":\"none\"}");
-
-        CommandLineRun run = watch("a", "--from-revision", "3");
-
-        assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
-        assertThat(run.errors()).contains("compacted");
-    }
-
-    @Test
     void withoutAnyNodeItFails() {
         first.close();
         second.close();

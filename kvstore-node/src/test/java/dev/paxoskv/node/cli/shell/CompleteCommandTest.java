@@ -44,6 +44,12 @@ class CompleteCommandTest {
         return completer.complete(List.of(words)).stream().map(Candidate::value);
     }
 
+    private void lists(String... keys) {
+        List<String> items =
+                Stream.of(keys).map(key -> "{\"key\":\"" + key + "\"}").toList();
+        node.answeringTo("GET /api/v1/kv", 200, "{\"items\":" + items + "}");
+    }
+
     @Test
     void completesCommandsAndOptions() {
         assertThat(complete("")).containsExactly("get", "member", "keys");
@@ -57,16 +63,22 @@ class CompleteCommandTest {
 
     @Test
     void completesKeysOfTheClusterThatTheLineNames() {
-        node.holding("app/a", "1").holding("app/b", "2").holding("b", "3");
+        lists("app/a", "app/b");
+        lists("b");
 
         assertThat(complete("get", "--endpoints", node.url(), "app/")).containsExactly("app/a", "app/b");
         assertThat(complete("keys", "--endpoints", node.url(), "--prefix", "b")).containsExactly("b");
         assertThat(complete("get", "--endpoints", node.url(), "b", "")).isEmpty();
+        assertThat(node.requests())
+                .satisfiesExactly(
+                        request -> assertThat(request).contains("prefix=app%2F&"),
+                        request -> assertThat(request).contains("prefix=b&"));
     }
 
     @Test
     void completesAfterGlobalOptionsAndAliases() {
-        node.holding("app/a", "1");
+        lists("app/a");
+        lists("app/a");
 
         assertThat(complete("--endpoints", node.url(), "m")).containsExactly("member");
         assertThat(complete("--endp")).containsExactly("--endpoints");

@@ -40,7 +40,8 @@ class PromptTest {
     /** Returns the words of each line that these keys enter. */
     private static List<List<String>> type(String keys) throws IOException {
         List<List<String>> lines = new ArrayList<>();
-        try (FakeNode node = new FakeNode().holding("app/two words", "1")) {
+        String list = "{\"items\":[{\"key\":\"app/two words\"}]}";
+        try (FakeNode node = new FakeNode().answeringTo("GET /api/v1/kv", 200, list)) {
             EndpointOptions shell = CommandLine.populateCommand(new EndpointOptions(), "--endpoints", node.url());
             Terminal terminal = new DumbTerminal(
                     "test",

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.client;
+package dev.paxoskv.node.api.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,38 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-class ClientCommandsTest {
+@QuarkusTest
+@TestProfile(LocalStoreProfile.class)
+class ClientCommandsTest extends CommandTestBase {
     private static final byte[] NOT_TEXT = {(byte) 0xff, 0, '\n', (byte) 0x80};
-
-    private final FakeNode node = new FakeNode();
 
     @TempDir
     Path files;
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
-
-    private CommandLineRun run(String... arguments) {
-        return withInput(new byte[0], arguments);
-    }
-
-    private CommandLineRun withInput(byte[] input, String... arguments) {
-        List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(1, List.of("--endpoints", node.url()));
-        return CommandLineRun.withInput(input, all.toArray(String[]::new));
-    }
 
     private static JsonNode json(CommandLineRun run) throws Exception {
         assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
@@ -94,14 +81,16 @@ class ClientCommandsTest {
         for (String key : List.of("a/b", "//x", "..", "a b", "a+b", "%2F", "?x=1", "#", "ä€😀", "\n", "&=;")) {
             assertThat(run("put", key, "of " + key).exitCode()).as(key).isEqualTo(ExitCode.OK);
             assertThat(run("get", key).text()).isEqualTo("of " + key);
-            assertThat(node.value(key)).isEqualTo(("of " + key).getBytes(UTF_8));
+            assertThat(value(key)).isEqualTo(("of " + key).getBytes(UTF_8));
         }
         assertThat(node.requests()).contains("PUT /api/v1/kv/a%2Fb", "PUT /api/v1/kv/%C3%A4%E2%82%AC%F0%9F%98%80");
     }
 
     @Test
     void jsonContainsTheRevisions() throws Exception {
-        node.holding("k", "old").holding("k", "new").holding("raw", NOT_TEXT);
+        put("k", "old");
+        put("k", "new");
+        put("raw".getBytes(UTF_8), NOT_TEXT);
 
         JsonNode text = json(run("get", "k", "-o", "json"));
         assertThat(text.path("key").asText()).isEqualTo("k");
@@ -137,16 +126,17 @@ class ClientCommandsTest {
 
     @Test
     void yamlHasADocumentForEachResult() {
-        node.holding("a", "1").holding("b", "2");
+        put("a", "1");
+        put("b", "2");
 
-        assertThat(run("keys", "-o", "yaml").text()).isEqualTo("key: a\n---\nkey: b\n");
+        assertThat(run("keys", "-o", "yaml").text()).matches("key: a\n(\\w+: .*\n)+---\nkey: b\n(\\w+: .*\n)+");
         assertThat(run("get", "a", "-o", "yaml").text())
                 .contains("key: a\n", "value: \"1\"\n", "mod_revision: \"2\"\n");
     }
 
     @Test
     void sendsRevisionAndConsistency() {
-        node.holding("k", "v");
+        put("k", "v");
 
         run("get", "k", "--revision", "7", "--consistency", "stale");
         run("get", "k", "--consistency", "linearizable");
@@ -161,7 +151,7 @@ class ClientCommandsTest {
             CommandLineRun run = run(command, "missing");
             assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
             assertThat(run.output()).isEmpty();
-            assertThat(run.errors()).contains("key not found");
+            assertThat(run.errors()).contains("the key does not exist");
         }
     }
 
@@ -185,18 +175,18 @@ class ClientCommandsTest {
 
     @Test
     void deletesKey() {
-        node.holding("k", "v");
+        put("k", "v");
 
         assertThat(run("del", "k").text()).startsWith("deleted at revision 3");
-        assertThat(node.value("k")).isNull();
+        assertThat(value("k")).isNull();
     }
 
     @Test
     void keysAreListedPageByPage() {
         for (int i = 0; i < 2500; i++) {
-            node.holding("key%04d".formatted(i), "v");
+            put("key%04d".formatted(i), "v");
         }
-        node.holding("other", "v");
+        put("other", "v");
 
         List<String> lines = run("keys", "--prefix", "key").text().lines().toList();
 
@@ -208,7 +198,7 @@ class ClientCommandsTest {
     @Test
     void limitAppliesToAllPagesTogether() {
         for (int i = 0; i < 1500; i++) {
-            node.holding("key%04d".formatted(i), "v");
+            put("key%04d".formatted(i), "v");
         }
 
         assertThat(run("keys", "--limit", "1200").text().lines()).hasSize(1200);
@@ -217,11 +207,14 @@ class ClientCommandsTest {
 
     @Test
     void printsEachKeyOnOneLine() {
-        node.holding("a\nb", "v").holding("c\\d", "v").holding("\ufffd", "v");
+        put("a\nb", "v");
+        put("c\\d", "v");
+        put(new byte[] {-1}, "v");
 
         assertThat(run("keys").text().lines()).containsExactly("a\\nb", "c\\\\d", "\\base64:/w==");
         assertThat(run("keys", "-o", "json").text().lines())
-                .containsExactly("{\"key\":\"a\\nb\"}", "{\"key\":\"c\\\\d\"}", "{\"key_base64\":\"/w==\"}");
+                .map(line -> line.substring(0, line.indexOf(',')))
+                .containsExactly("{\"key\":\"a\\nb\"", "{\"key\":\"c\\\\d\"", "{\"key_base64\":\"/w==\"");
     }
 
     @Test
@@ -232,5 +225,36 @@ class ClientCommandsTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
         assertThat(run.errors()).contains(node.url(), "check the address");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            put k v --if-revision -1,                  1, invalid --if-revision -1
+            del k --if-revision -1,                    1, invalid --if-revision -1
+            put k v --if-revision 1000000000000000000, 1, invalid --if-revision 1
+            put k v --if-revision 0,                   4, the condition does not hold
+            put k v --if-revision 999999999999999999,  4, the condition does not hold
+            """)
+    void anImpossibleRevisionIsNamedByItsOption(String line, int exitCode, String message) {
+        put("k", "old");
+
+        CommandLineRun run = line("", line);
+
+        assertThat(run.errors()).contains(message);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    @Tag("ci")
+    void benchMeasuresRestToo() throws Exception {
+        String limits = " --warmup 0 --seconds 600 --operations 20 --timeout 300 --clients 4 --keys 50";
+
+        assertThat(json(line("", "bench --target rest --workload mix -o json" + limits))
+                        .path("operations")
+                        .asLong())
+                .isPositive();
+        assertThat(node.requests())
+                .contains("PUT /api/v1/kv/bench%2F0000000000")
+                .anyMatch(request -> request.startsWith("GET /api/v1/kv/bench%2F"));
     }
 }

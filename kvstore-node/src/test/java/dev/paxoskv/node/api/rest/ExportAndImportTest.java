@@ -1,40 +1,29 @@
-package dev.paxoskv.node.cli.keys;
+package dev.paxoskv.node.api.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ExportAndImportTest {
+@QuarkusTest
+@TestProfile(LocalStoreProfile.class)
+class ExportAndImportTest extends CommandTestBase {
     private static final String TXN = "POST /api/v1/txn";
-    private static final String LIST = "GET /api/v1/kv";
-    private static final String SUCCEEDED = "{\"succeeded\":true}";
-
-    private final FakeNode node = new FakeNode();
 
     @TempDir
     Path files;
 
-    @AfterEach
-    void stop() {
-        node.close();
-    }
-
-    private CommandLineRun run(String input, String command, String... arguments) {
-        List<String> all = new ArrayList<>(List.of(command, "--endpoints", node.url()));
-        all.addAll(List.of(arguments));
-        return CommandLineRun.withInput(input.getBytes(UTF_8), all.toArray(String[]::new));
+    private CommandLineRun piping(String input, String... arguments) {
+        return withInput(input.getBytes(UTF_8), arguments);
     }
 
     private static String lines(int from, int to) {
@@ -47,29 +36,27 @@ class ExportAndImportTest {
 
     @Test
     void exportsPageByPageAndMarksTheEnd() throws Exception {
-        node.answeringTo(LIST, 200, "{\"count\":\"2\"}");
-        node.answeringTo(
-                LIST, 200, "{\"items\":[{\"key\":\"a\\n\",\"value\":\"1\",\"version\":\"1\"}],\"cursor\":\"c\"}");
-        node.answeringTo(LIST, 200, "{\"items\":[{\"key_base64\":\"/w==\",\"value_base64\":\"AP8=\"}]}");
+        put("a\n", "1");
+        for (int i = 0; i < 1000; i++) {
+            put("a" + i, "v");
+        }
+        put(new byte[] {'a', -1}, new byte[] {0, -1});
+        put("b", "other");
         Path file = files.resolve("x.jsonl");
 
-        assertThat(run("", "export", "--prefix", "a", file.toString()).exitCode())
-                .isEqualTo(ExitCode.OK);
+        assertThat(run("export", "--prefix", "a", file.toString()).exitCode()).isEqualTo(ExitCode.OK);
 
-        assertThat(Files.readString(file).lines())
-                .containsExactly(
-                        "{\"key\":\"a\\n\",\"value\":\"1\"}",
-                        "{\"key_base64\":\"/w==\",\"value_base64\":\"AP8=\"}",
-                        "{\"end\":true,\"keys\":2}");
-        assertThat(node.requests().get(1)).isEqualTo(LIST + "?prefix=a&limit=1000");
+        assertThat(Files.readAllLines(file))
+                .hasSize(1003)
+                .startsWith("{\"key\":\"a\\n\",\"value\":\"1\"}")
+                .endsWith("{\"key_base64\":\"Yf8=\",\"value_base64\":\"AP8=\"}", "{\"end\":true,\"keys\":1002}");
+        assertThat(node.requests().get(1)).isEqualTo("GET /api/v1/kv?prefix=a&limit=1000");
     }
 
     @Test
     void importsInTransactions() {
-        node.answeringTo(TXN, 200, SUCCEEDED).answeringTo(TXN, 200, SUCCEEDED).answeringTo(TXN, 200, SUCCEEDED);
-
         // the key k0 comes twice, so it needs another transaction
-        CommandLineRun run = run(lines(0, 130) + lines(0, 1) + "{\"end\":true}\n", "import", "-");
+        CommandLineRun run = piping(lines(0, 130) + lines(0, 1) + "{\"end\":true}\n", "import", "-");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run.text()).startsWith("imported 131 keys");
@@ -81,12 +68,12 @@ class ExportAndImportTest {
 
     @Test
     void keepsExistingKeysWithIfAbsent() {
-        node.answeringTo(TXN, 200, "{\"succeeded\":false}");
-        node.answeringTo(TXN, 200, SUCCEEDED).answeringTo(TXN, 200, "{\"succeeded\":false}");
+        put("k1", "old");
 
-        CommandLineRun run = run(lines(0, 2), "import", "-", "--if-absent", "--partial");
+        CommandLineRun run = piping(lines(0, 2), "import", "-", "--if-absent", "--partial");
 
         assertThat(run.text()).startsWith("imported 1 keys, kept 1 existing ones");
+        assertThat(value("k1")).asString(UTF_8).isEqualTo("old");
         assertThat(node.bodies().getLast())
                 .isEqualTo("{\"compare\":[{\"key\":\"k1\",\"operator\":\"=\",\"version\":\"0\"}],"
                         + "\"success\":[{\"put\":{\"key\":\"k1\",\"value\":\"v\"}}],\"failure\":[]}");
@@ -94,16 +81,15 @@ class ExportAndImportTest {
 
     @Test
     void anErrorNamesTheLineToContinueAt() {
-        node.answeringTo(TXN, 200, SUCCEEDED)
+        node.answeringTo(TXN, 200, "{\"succeeded\":true}")
                 .answeringTo(TXN, 507, "{\"detail\":\"full\",\"code\":\"no_space\",\"outcome\":\"none\"}");
 
-        CommandLineRun failed = run(lines(0, 200) + "{\"end\":true}", "import", "-");
+        CommandLineRun failed = piping(lines(0, 200) + "{\"end\":true}", "import", "-");
 
         assertThat(failed.exitCode()).isEqualTo(ExitCode.ERROR);
         assertThat(failed.errors()).contains("full", "imported 128 keys; to continue, add --skip 128");
 
-        node.answeringTo(TXN, 200, SUCCEEDED);
-        assertThat(run(lines(0, 200) + "{\"end\":true}", "import", "-", "--skip", "128")
+        assertThat(piping(lines(0, 200) + "{\"end\":true}", "import", "-", "--skip", "128")
                         .text())
                 .startsWith("imported 72 keys");
     }
@@ -118,20 +104,16 @@ class ExportAndImportTest {
         lines.append("{\"key\":\"zeros\",\"value\":\"")
                 .append("\\u0000".repeat(1 << 20))
                 .append("\"}\n");
-        for (int i = 0; i < 4; i++) {
-            node.answeringTo(TXN, 200, SUCCEEDED);
-        }
 
-        assertThat(run(lines + "{\"end\":true}", "import", "-").text()).startsWith("imported 129 keys");
+        assertThat(piping(lines + "{\"end\":true}", "import", "-").text()).startsWith("imported 129 keys");
         assertThat(node.bodies()).allMatch(body -> body.getBytes(UTF_8).length < 3 << 19);
     }
 
     @Test
     void importsSeveralExportsInARow() {
-        node.answeringTo(TXN, 200, SUCCEEDED);
         String end = "{\"end\":true,\"keys\":1}\n";
 
-        assertThat(run(lines(0, 1) + end + lines(1, 2) + end, "import", "-").text())
+        assertThat(piping(lines(0, 1) + end + lines(1, 2) + end, "import", "-").text())
                 .startsWith("imported 2 keys");
         assertThat(node.bodies().getFirst()).contains("k0", "k1");
     }
@@ -145,7 +127,7 @@ class ExportAndImportTest {
             {"key":"a","value":"b"} {"key":"c","value":"d"} | found two values on one line
             """)
     void rejectsLinesThatAreNotOneKeyAndValue(String line, String cause) {
-        CommandLineRun run = run(line + "\n{\"end\":true}", "import", "-");
+        CommandLineRun run = piping(line + "\n{\"end\":true}", "import", "-");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
         assertThat(run.errors()).contains("line 1: " + cause);
@@ -156,7 +138,7 @@ class ExportAndImportTest {
     void anInvalidFileChangesNothing() throws Exception {
         Path file = Files.writeString(files.resolve("late.jsonl"), lines(0, 200) + "{\"key\":\"a\"}\n");
 
-        CommandLineRun run = run("", "import", file.toString());
+        CommandLineRun run = run("import", file.toString());
 
         assertThat(run.errors()).contains("late.jsonl, line 201: ", "nothing was imported");
         assertThat(node.requests()).isEmpty();
@@ -164,17 +146,13 @@ class ExportAndImportTest {
 
     @Test
     void aDefectInAPipeNamesWhatWasImported() {
-        node.answeringTo(TXN, 200, SUCCEEDED);
-
-        assertThat(run(lines(0, 200) + "{\"key\":\"a\"}\n", "import", "-").errors())
+        assertThat(piping(lines(0, 200) + "{\"key\":\"a\"}\n", "import", "-").errors())
                 .contains("standard input, line 201: ", "imported 128 keys; to continue, add --skip 128");
     }
 
     @Test
     void writesTheDecodedValuesOfOtherStores() {
-        node.answeringTo(TXN, 200, SUCCEEDED);
-
-        CommandLineRun run = run("[{\"key\":\"db/port\",\"flags\":0,\"value\":\"NTQzMg==\"}]", "import", "-");
+        CommandLineRun run = piping("[{\"key\":\"db/port\",\"flags\":0,\"value\":\"NTQzMg==\"}]", "import", "-");
 
         assertThat(run.text()).isEqualTo("imported 1 keys\n");
         assertThat(node.bodies())
@@ -185,41 +163,36 @@ class ExportAndImportTest {
     /** Writing a value twice is harmless, so the import continues after an unknown outcome. */
     @Test
     void retriesWhileTheClusterHasNoLeader() {
-        node.answeringTo(TXN, 504, "{\"detail\":\"no answer\",\"outcome\":\"unknown\"}")
-                .answeringTo(TXN, 200, SUCCEEDED);
+        node.answeringTo(TXN, 504, "{\"detail\":\"no answer\",\"outcome\":\"unknown\"}");
 
-        assertThat(run(lines(0, 1) + "{\"end\":true}", "import", "-").text()).startsWith("imported 1 keys");
+        assertThat(piping(lines(0, 1) + "{\"end\":true}", "import", "-").text()).startsWith("imported 1 keys");
     }
 
     @Test
     void rejectsTruncatedAndInvalidFiles() {
-        node.answeringTo(TXN, 200, SUCCEEDED);
-
-        assertThat(run(lines(0, 1), "import", "-").errors()).contains("is truncated");
-        assertThat(run("{\"key\":\"a\"}\n", "import", "-").errors()).contains("line 1: the field \"value\" is missing");
-        assertThat(run("", "import", files.resolve("missing").toString()).exitCode())
+        assertThat(piping(lines(0, 1), "import", "-").errors()).contains("is truncated");
+        assertThat(piping("{\"key\":\"a\"}\n", "import", "-").errors())
+                .contains("line 1: the field \"value\" is missing");
+        assertThat(run("import", files.resolve("missing").toString()).exitCode())
                 .isEqualTo(ExitCode.ERROR);
     }
 
     @Test
     void keysWithALeaseAreMarkedAndCanBeSkipped() {
-        for (int run = 0; run < 2; run++) {
-            node.answeringTo(LIST, 200, "{\"count\":\"2\"}");
-            node.answeringTo(
-                    LIST,
-                    200,
-                    "{\"items\":[{\"key\":\"a\",\"value\":\"1\"},{\"key\":\"lock\",\"value\":\"\",\"lease\":\"07\"}]}");
-        }
-        CommandLineRun all = run("", "export");
+        put("a", "1");
+        direct("put lock v --ttl 600");
+
+        CommandLineRun all = run("export");
         assertThat(all.errors()).contains("keys with a lease: 1", "--skip-leased");
 
-        CommandLineRun imported = run(all.text(), "import", "-", "--dry-run");
+        CommandLineRun imported = piping(all.text(), "import", "-", "--dry-run");
         assertThat(imported.text()).contains("would import 2 keys");
         assertThat(imported.errors()).contains("keys with a lease: 1", "--skip-leased");
-        assertThat(run(all.text(), "import", "-", "--dry-run", "--skip-leased").text())
+        assertThat(piping(all.text(), "import", "-", "--dry-run", "--skip-leased")
+                        .text())
                 .isEqualTo("a\t1\nwould import 1 keys\n");
 
-        CommandLineRun permanent = run(run("", "export", "--skip-leased").text(), "import", "-", "--dry-run");
+        CommandLineRun permanent = piping(run("export", "--skip-leased").text(), "import", "-", "--dry-run");
         assertThat(permanent.text()).isEqualTo("a\t1\nwould import 1 keys\n");
         assertThat(permanent.errors()).isEmpty();
     }

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.shell;
+package dev.paxoskv.node.api.rest;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -6,27 +6,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
 import java.util.Base64;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ShellCommandTest {
-    private final FakeNode node = new FakeNode();
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
-
-    private CommandLineRun run(String commands) {
+@QuarkusTest
+@TestProfile(LocalStoreProfile.class)
+class ShellCommandTest extends CommandTestBase {
+    private CommandLineRun shell(String commands) {
         return CommandLineRun.withInput(commands.getBytes(UTF_8), "shell", "--endpoints", node.url());
     }
 
     @Test
     void runsCommandsWithTheConnectionOfTheShellUntilOneFails() {
-        CommandLineRun run = run("""
+        CommandLineRun run = shell("""
                 # a comment
                 put a "one value"
 
@@ -47,7 +42,7 @@ class ShellCommandTest {
         CommandLineRun run = CommandLineRun.withInput(script.getBytes(UTF_16LE), "--endpoints", node.url(), "shell");
 
         assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
-        assertThat(node.value("city")).isEqualTo("K\u00f6ln".getBytes(UTF_8));
+        assertThat(value("city")).isEqualTo("K\u00f6ln".getBytes(UTF_8));
     }
 
     @Test
@@ -63,14 +58,13 @@ class ShellCommandTest {
 
     @Test
     void aCommandCannotReadTheScriptAsItsValue() {
-        assertThat(run("\nput a -\nput b 2\n").errors())
+        assertThat(shell("\nput a -\nput b 2\n").errors())
                 .contains("the shell reads its commands from it", "stopped at line 2");
         assertThat(node.requests()).isEmpty();
     }
 
     @Test
     void commandsHaveTheLoginOfTheShellUnlessTheyHaveTheirOwn() {
-        node.answeringTo("GET /api/v1/auth/users", 200, "{}");
         byte[] script = "user list\nput a 1 --user bob:two\n".getBytes(UTF_8);
 
         CommandLineRun.withInput(script, "shell", "--endpoints", node.url(), "--user", "ann", "--password", "${one}");
@@ -82,9 +76,9 @@ class ShellCommandTest {
 
     @Test
     void rejectsServersAndOpenQuotes() {
-        assertThat(run("node --data data").errors()).contains("run 'node' outside of this shell");
+        assertThat(shell("node --data data").errors()).contains("run 'node' outside of this shell");
 
-        CommandLineRun open = run("put a 'first line\nsecond line'\n");
+        CommandLineRun open = shell("put a 'first line\nsecond line'\n");
         assertThat(open.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(open.errors()).contains("a quote is not closed: put a 'first line");
         assertThat(node.requests()).isEmpty();

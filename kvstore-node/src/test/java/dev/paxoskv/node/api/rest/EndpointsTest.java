@@ -1,16 +1,22 @@
-package dev.paxoskv.node.cli.client;
+package dev.paxoskv.node.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
+import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,43 +25,46 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Checks when a command tries the next endpoint: a read after any failure, a write only if it had no effect. */
-class EndpointsTest {
+@QuarkusTest
+@TestProfile(LocalStoreProfile.class)
+class EndpointsTest extends CommandTestBase {
     private static final String NOTHING_DONE = "{\"detail\":\"no leader\",\"outcome\":\"none\"}";
     private static final String UNKNOWN =
             "{\"code\":\"unknown_outcome\",\"detail\":\"no leader\",\"outcome\":\"unknown\"}";
 
-    private final FakeNode first = new FakeNode();
-    private final FakeNode second = new FakeNode();
+    private FakeNode second;
 
     @TempDir
     Path files;
 
+    @BeforeEach
+    void startSecond() {
+        second = new FakeNode().inFrontOf(serverUrl());
+    }
+
     @AfterEach
-    void stop() {
-        first.close();
+    void stopSecond() {
         second.close();
     }
 
-    private CommandLineRun run(String... arguments) {
-        String[] all = new String[arguments.length + 3];
-        System.arraycopy(arguments, 0, all, 0, arguments.length);
-        all[arguments.length] = "--endpoints";
-        all[arguments.length + 1] = first.url() + "," + second.url() + "/";
-        all[arguments.length + 2] = "--timeout=10m"; // a slow machine must not start a hedged request
-        return CommandLineRun.of(all);
+    @Override
+    CommandLineRun run(String... arguments) {
+        // a slow machine must not start a hedged request
+        Stream<String> options = Stream.of("--endpoints", node.url() + "," + second.url() + "/", "--timeout=10m");
+        return CommandLineRun.of(Stream.concat(Stream.of(arguments), options).toArray(String[]::new));
     }
 
     @Test
     void usesTheFirstEndpointThatServes() {
         assertThat(run("put", "k", "v").exitCode()).isEqualTo(ExitCode.OK);
 
-        assertThat(first.requests()).hasSize(1);
+        assertThat(node.requests()).hasSize(1);
         assertThat(second.requests()).isEmpty();
     }
 
     @Test
     void skipsNodeThatIsDown() {
-        first.close();
+        node.close();
 
         assertThat(run("put", "k", "v").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run("get", "k").text()).isEqualTo("v");
@@ -63,8 +72,8 @@ class EndpointsTest {
 
     @Test
     void retriesReadsAfterAnyFailure() {
-        second.holding("k", "v");
-        first.answeringProblem(503, UNKNOWN).answering(503, "text/plain", "");
+        put("k", "v");
+        node.answeringProblem(503, UNKNOWN).answering(503, "text/plain", "");
 
         assertThat(run("get", "k").text()).isEqualTo("v");
         assertThat(run("get", "k").text()).isEqualTo("v");
@@ -72,9 +81,9 @@ class EndpointsTest {
 
     @Test
     void retriesReadsAfterALostAnswer() {
-        second.holding("k", "v");
+        put("k", "v");
         for (int i = 0; i < 10; i++) { // the JDK's client retries reads a few times
-            first.answering(0, "text/plain", "");
+            node.answering(0, "text/plain", "");
         }
 
         assertThat(run("get", "k").text()).isEqualTo("v");
@@ -82,7 +91,7 @@ class EndpointsTest {
 
     @Test
     void retriesWritesThatHadNoEffect() {
-        first.answeringProblem(503, NOTHING_DONE);
+        node.answeringProblem(503, NOTHING_DONE);
 
         assertThat(run("put", "k", "v").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(second.requests()).containsExactly("PUT /api/v1/kv/k");
@@ -92,7 +101,7 @@ class EndpointsTest {
     @CsvSource({"500, true", "503, true", "504, true", "503, false", "504, false"})
     void doesNotRetryWritesWithUnknownOutcome(int status, boolean hasOutcome) {
         for (String command : new String[] {"put", "del"}) {
-            first.answeringProblem(status, hasOutcome ? UNKNOWN : "");
+            node.answeringProblem(status, hasOutcome ? UNKNOWN : "");
 
             CommandLineRun run = command.equals("put") ? run("put", "k", "v") : run("del", "k");
 
@@ -103,20 +112,20 @@ class EndpointsTest {
 
     @Test
     void doesNotRetryWritesAfterALostAnswer() {
-        first.answering(0, "text/plain", "");
+        node.answering(0, "text/plain", "");
 
         CommandLineRun run = run("put", "k", "v");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(run.errors()).contains("outcome of a write is unknown");
-        assertThat(first.requests()).hasSize(1);
+        assertThat(node.requests()).hasSize(1);
         assertThat(second.requests()).isEmpty();
     }
 
     @Test
     void retriesRenewalsAfterALostAnswer() {
-        first.answering(0, "text/plain", "");
-        second.answeringTo("POST /api/v1/leases/1/keepalive", 200, "{\"ttl\":\"30\"}");
+        node.answering(0, "text/plain", "");
+        store.write(new GrantLease(1, 30)).join();
 
         assertThat(run("lease", "keep-alive", "1", "--once").text()).contains("for 30 s");
     }
@@ -127,6 +136,7 @@ class EndpointsTest {
     @CsvSource({"http, 33554432", "https, 1"})
     void writesGoElsewhereIfANodeDoesNotReadThem(String scheme, int bytes) throws Exception {
         Path value = Files.write(files.resolve("value"), new byte[bytes]);
+        second.answering(200, "text/plain", ""); // the real API would reject a value that fills the socket
         try (ServerSocket hung = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String endpoints = scheme + "://localhost:" + hung.getLocalPort() + "," + second.url();
 
@@ -135,22 +145,18 @@ class EndpointsTest {
 
             assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
         }
-        assertThat(second.value("k")).hasSize(bytes);
+        assertThat(second.bodies()).singleElement().asString().hasSize(bytes);
     }
 
     @Test
     void doesNotRetryIfTheKeyDoesNotExist() {
-        second.holding("k", "v");
-
         assertThat(run("get", "k").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(second.requests()).isEmpty();
     }
 
     @Test
     void aWrongPathIsNotAMissingKey() {
-        first.answeringProblem(404, "{\"code\":\"path_not_found\",\"detail\":\"unknown path\"}");
-
-        CommandLineRun run = CommandLineRun.of("get", "k", "--endpoints", first.url() + "/console/");
+        CommandLineRun run = CommandLineRun.of("get", "k", "--endpoints", serverUrl() + "/console/");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
         assertThat(run.errors()).contains("remove the path /console");
@@ -159,12 +165,12 @@ class EndpointsTest {
     @ParameterizedTest
     @CsvSource({"404, 404 page not found", "405, Method Not Allowed"})
     void namesThePortIfAnotherServiceAnswers(int status, String text) {
-        first.answering(status, "text/plain", text);
+        node.answering(status, "text/plain", text);
 
         CommandLineRun run = run("get", "k");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
-        assertThat(run.errors()).contains(first.url() + " does not serve the REST API", "not its gRPC port");
+        assertThat(run.errors()).contains(node.url() + " does not serve the REST API", "not its gRPC port");
     }
 
     @Test
@@ -178,21 +184,21 @@ class EndpointsTest {
 
     @Test
     void reportsTheErrorOfEachEndpoint() {
-        first.close();
+        node.close();
         second.answeringProblem(503, NOTHING_DONE);
 
         CommandLineRun run = run("put", "k", "v");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(run.errors())
-                .contains(first.url() + ": cannot connect")
+                .contains(node.url() + ": cannot connect")
                 .contains(second.url() + ": no leader (HTTP 503)");
     }
 
     @ParameterizedTest
     @CsvSource({"400, 1", "401, 1", "409, 4", "412, 4", "413, 1", "429, 5", "500, 1", "502, 1", "504, 5", "507, 1"})
     void httpStatusDeterminesTheExitCode(int status, int exitCode) {
-        first.answeringProblem(status, "{\"detail\":\"because\"}");
+        node.answeringProblem(status, "{\"detail\":\"because\"}");
 
         CommandLineRun run = run("put", "k", "v");
 
