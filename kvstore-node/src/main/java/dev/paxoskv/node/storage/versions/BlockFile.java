@@ -56,7 +56,7 @@ public final class BlockFile {
     /** The same without a copy: the content is valid until this thread reads the next block. */
     @Nullable ByteBuffer borrow(long block) {
         ByteBuffer content = blocks.borrow(block);
-        if (content != null && !BlockFormat.isIntact(content, block)) {
+        if (content != null && !BlockFormat.isIntact(content, block, blocks.isVerified())) {
             throw damaged("the block of changes from " + block + " on is damaged");
         }
         return content;

@@ -127,14 +127,17 @@ public final class BlockFormat {
         return isIntact(block) && firstChange(block) == firstChange;
     }
 
-    /** The same for a block that fills a buffer. */
-    static boolean isIntact(ByteBuffer block, long firstChange) {
-        if (block.limit() < HEADER_BYTES) {
+    /** The same for a block that fills a buffer. It skips the checksum if that is already verified. */
+    static boolean isIntact(ByteBuffer block, long firstChange, boolean verified) {
+        if (block.limit() < HEADER_BYTES || block.getLong(2 * Integer.BYTES) != firstChange) {
             return false;
+        }
+        if (verified) {
+            return true;
         }
         CRC32C crc = new CRC32C();
         LongChecksums.update(crc, block.slice(Integer.BYTES, block.limit() - Integer.BYTES));
-        return block.getInt(0) == (int) crc.getValue() && block.getLong(2 * Integer.BYTES) == firstChange;
+        return block.getInt(0) == (int) crc.getValue();
     }
 
     static int count(byte[] block) {

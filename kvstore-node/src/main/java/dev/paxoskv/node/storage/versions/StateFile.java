@@ -26,6 +26,11 @@ public interface StateFile {
         return content == null ? null : ByteBuffer.wrap(content);
     }
 
+    /** Whether all blocks that the file has returned are known to be intact, so that a reader can skip their checksums. */
+    default boolean isVerified() {
+        return false;
+    }
+
     /** Adds or replaces a block. The file keeps the array. */
     void put(long block, byte[] content);
 
