@@ -31,7 +31,7 @@ final class PackageTable {
             // storage returns recovered data in a record of the core
             entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory", "packed")),
             entry("storage.mvstore", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory", "host")),
-            entry("storage.memory", Set.of("paxos.model", "paxos", "statemachine", "storage")),
+            entry("storage.memory", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory")),
             entry("snapshot", Set.of("paxos.model", "statemachine", "feature", "storage")),
             entry("snapshot.etcd", Set.of("statemachine", "snapshot", "host")),
             // offline, without a node: turns the data of a directory into a new cluster

@@ -21,7 +21,7 @@ public final class MemoryEngine implements StorageEngine {
 
     @Override
     public NodeStorage open(Path directory, StorageOptions options) {
-        return new MemoryStorage(options.listener());
+        return new MemoryStorage(options);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.paxoskv.node.storage.memory;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.StateStore;
 import dev.paxoskv.node.storage.InstallChecks;
@@ -16,6 +16,12 @@ import dev.paxoskv.node.storage.StateDamage;
 import dev.paxoskv.node.storage.StateInstall;
 import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.storage.StorageListener;
+import dev.paxoskv.node.storage.StorageOptions;
+import dev.paxoskv.node.storage.versions.BlockSizes;
+import dev.paxoskv.node.storage.versions.CompactHeapFile;
+import dev.paxoskv.node.storage.versions.HeapStateFile;
+import dev.paxoskv.node.storage.versions.StateWriter;
+import dev.paxoskv.node.storage.versions.VersionStore;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +34,19 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A member's storage in memory, which is lost with the object. */
 final class MemoryStorage implements NodeStorage, LogReader {
+    /** Memory is scarce if the blocks take this fraction of the memory for the data. */
+    private static final int SCARCE_SHARE = 4;
+
     private volatile MemberId member = new MemberId(1 + new SecureRandom().nextLong(Long.MAX_VALUE));
-    private MemoryStateStore state = new MemoryStateStore();
+    private VersionStore state;
     private final ConcurrentNavigableMap<Long, AcceptedEntry> log = new ConcurrentSkipListMap<>();
     private final StorageListener listener;
+    private final LongSupplier nanoTime;
     private volatile Optional<Genesis> genesis = Optional.empty();
     private final AtomicLong journaledBytes = new AtomicLong();
     private volatile long truncatedUpTo;
@@ -43,8 +54,14 @@ final class MemoryStorage implements NodeStorage, LogReader {
     private long applied;
     private @Nullable MemoryInstall installing;
 
-    MemoryStorage(StorageListener listener) {
-        this.listener = listener;
+    MemoryStorage(StorageOptions options) {
+        listener = options.listener();
+        nanoTime = options.nanoTime();
+        state = open(new CompactHeapFile(), nanoTime);
+    }
+
+    private static VersionStore open(HeapStateFile file, LongSupplier nanoTime) {
+        return VersionStore.onHeap(file, MemoryPlan.ofProcess().dataBytes() / SCARCE_SHARE, nanoTime);
     }
 
     @Override
@@ -244,20 +261,22 @@ final class MemoryStorage implements NodeStorage, LogReader {
     public void close() {}
 
     private final class MemoryInstall implements StateInstall {
-        private final MemoryStateStore staged = new MemoryStateStore();
+        private final HeapStateFile file = new CompactHeapFile();
+        private final StateWriter writer = new StateWriter(file, file.heads(), BlockSizes.DEFAULT, new HeapStateFile());
 
         @Override
         public StateSink state() {
             requireOpen();
-            return staged.sink();
+            return writer;
         }
 
         @Override
         public void complete(long slot, SortedMap<Long, Configuration> configurations) {
             requireOpen();
             InstallChecks.check(applied, slot, configurations);
+            writer.finish(_ -> {});
+            state = open(file, nanoTime);
             installing = null;
-            state = staged;
             truncateTo(slot);
             var _ = checkpoint(slot);
         }

@@ -1,4 +1,4 @@
-/** The storage engine on the heap, for tests, demonstrations and the simulator. */
+/** The storage engine on the heap, for tests and demonstrations. */
 @NullMarked
 package dev.paxoskv.node.storage.memory;
 

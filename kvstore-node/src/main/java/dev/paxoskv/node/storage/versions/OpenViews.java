@@ -2,6 +2,7 @@ package dev.paxoskv.node.storage.versions;
 
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,6 +16,9 @@ final class OpenViews {
     /** A request that has a view reads it within this time, or fails with a retryable error. */
     static final long LIFE_NANOS = 10_000_000_000L;
 
+    /** The life of a view from before a compaction, while the memory for the versions that it keeps is scarce. */
+    static final long SHORT_LIFE_NANOS = 1_000_000_000L;
+
     private static final long GROUP_NANOS = 1_000_000_000L;
     private static final int LEAST_SWEPT = 64;
 
@@ -22,11 +26,17 @@ final class OpenViews {
     private final ArrayDeque<Group> superseded = new ArrayDeque<>();
     private Group newest;
     private int sweepAt = LEAST_SWEPT;
+    private BooleanSupplier isScarce = () -> false;
 
     /** Creates an empty collection. */
     OpenViews(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.newest = new Group(0, nanoTime.getAsLong());
+    }
+
+    /** Lets the views that delay a compaction expire after {@link #SHORT_LIFE_NANOS}, while a condition holds. */
+    void shortenLifeWhile(BooleanSupplier condition) {
+        isScarce = condition;
     }
 
     /**
@@ -46,7 +56,7 @@ final class OpenViews {
     private void supersede(long now) {
         newest.supersededAt = now;
         if (superseded.size() >= sweepAt) { // those behind a group that a reader holds
-            superseded.removeIf(group -> group.hasEnded(now));
+            superseded.removeIf(group -> hasEnded(group, now));
             sweepAt = Math.max(LEAST_SWEPT, 2 * superseded.size());
         }
         superseded.addLast(newest);
@@ -71,9 +81,14 @@ final class OpenViews {
 
     private void removeExpired() {
         long now = nanoTime.getAsLong();
-        while (!superseded.isEmpty() && superseded.getFirst().hasEnded(now)) {
+        while (!superseded.isEmpty() && hasEnded(superseded.getFirst(), now)) {
             superseded.removeFirst();
         }
+    }
+
+    private boolean hasEnded(Group group, long now) {
+        boolean hurries = group.horizon < newest.horizon && isScarce.getAsBoolean();
+        return group.hasEnded(now, hurries ? SHORT_LIFE_NANOS : LIFE_NANOS);
     }
 
     /** Views that expire together. */
@@ -102,9 +117,9 @@ final class OpenViews {
             assert (before & ~EXPIRED) > 0 : "a view is released twice";
         }
 
-        private boolean hasEnded(long now) {
+        private boolean hasEnded(long now, long lifeNanos) {
             return readers.get() == EXPIRED
-                    || (now - supersededAt >= LIFE_NANOS && readers.updateAndGet(count -> count | EXPIRED) == EXPIRED);
+                    || (now - supersededAt >= lifeNanos && readers.updateAndGet(count -> count | EXPIRED) == EXPIRED);
         }
     }
 }

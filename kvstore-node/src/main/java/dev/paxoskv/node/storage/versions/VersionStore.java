@@ -83,6 +83,20 @@ public final class VersionStore implements StateStore {
         new BlockLoader(stored, blocks, index).load(lastChange);
     }
 
+    /**
+     * Opens a state whose blocks are on the heap. It has no cache, which would only hold second copies. Because no start reads
+     * it again, it must not be {@linkplain #save saved}, and compaction frees every dead version without waiting for that.
+     *
+     * @param scarceBytes above this size of the blocks, views from before a compaction expire early
+     */
+    public static VersionStore onHeap(HeapStateFile file, long scarceBytes, LongSupplier nanoTime) {
+        VersionStore store = new VersionStore(file, file.heads(), 0, BlockSizes.DEFAULT, nanoTime);
+        store.savedHorizon = Long.MAX_VALUE;
+        store.reclaim(true, Long.MAX_VALUE - 1); // the highest value means that nothing is urgent
+        store.views.shortenLifeWhile(() -> file.bytes() > scarceBytes);
+        return store;
+    }
+
     /** Writes everything to the file, for a checkpoint. */
     public void save() {
         blocks.save();

@@ -1,4 +1,4 @@
-/** A state store on the heap, for the storage engine {@code memory}, tests and the simulator. */
+/** The reference implementation of the state store, for tests and the simulator. */
 @NullMarked
 package dev.paxoskv.node.statemachine.memory;
 

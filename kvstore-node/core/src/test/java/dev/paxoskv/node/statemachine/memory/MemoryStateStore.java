@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state on the heap, in persistent trees: a view is a pair of roots. The data is lost with the process.
  *
- * <p>This engine is for tests, demonstrations and the simulator. It is simple rather than fast, and shares no code with the
- * engine that it is compared to. It can store 2^31 - 1 versions. One writer; any thread may read published views.
+ * <p>This is the reference for tests and the simulator. It is simple rather than fast, and shares no code with the
+ * store that it is compared to. It can store 2^31 - 1 versions. One writer; any thread may read published views.
  */
 public final class MemoryStateStore implements StateStore {
 

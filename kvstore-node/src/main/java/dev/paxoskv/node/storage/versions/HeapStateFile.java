@@ -5,16 +5,18 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the blocks of the state on the heap. */
+/** Keeps the blocks of a state on the heap. Tests extend it to observe or damage them. */
 public class HeapStateFile implements StateFile {
     private final ConcurrentSkipListMap<Long, byte[]> blocks = new ConcurrentSkipListMap<>();
     private final TreeMap<String, byte[]> meta = new TreeMap<>();
     private @Nullable HeapStateFile heads;
+    private long bytes;
 
     /** Returns an independent copy, as after a crash that lost no writes. */
     public HeapStateFile copy() {
         HeapStateFile copy = new HeapStateFile();
         copy.blocks.putAll(blocks);
+        copy.bytes = bytes;
         copy.meta.putAll(meta);
         copy.heads = heads == null ? null : heads.copy();
         return copy;
@@ -28,9 +30,9 @@ public class HeapStateFile implements StateFile {
         return heads;
     }
 
-    /** The number of bytes in all blocks. */
+    /** The number of bytes in all blocks. Writer only. */
     public long bytes() {
-        return blocks.values().stream().mapToLong(block -> block.length).sum();
+        return bytes;
     }
 
     @Override
@@ -40,12 +42,16 @@ public class HeapStateFile implements StateFile {
 
     @Override
     public void put(long block, byte[] content) {
-        blocks.put(block, content);
+        bytes += content.length - lengthOf(blocks.put(block, content));
     }
 
     @Override
     public void remove(long block) {
-        blocks.remove(block);
+        bytes -= lengthOf(blocks.remove(block));
+    }
+
+    private static int lengthOf(byte @Nullable [] content) {
+        return content == null ? 0 : content.length;
     }
 
     @Override
