@@ -37,11 +37,6 @@ final class LogReplay {
                 machine, genesis, chosen.headMap(applied + 1), command -> OperationCodec.decode(command.payload()));
     }
 
-    /** The last applied slot. */
-    long applied() {
-        return applied;
-    }
-
     /** The configuration commands that are needed after the applied slot, by slot. */
     SortedMap<Long, Configuration> configurations() {
         return entries.configurationsNeededBehind(applied);

@@ -73,10 +73,6 @@ final class Outbox {
         effects.add(effect);
     }
 
-    boolean halted() {
-        return halted;
-    }
-
     /**
      * Writes the records, then sends the messages. Without records it is a barrier: the messages wait for all earlier
      * writes.

@@ -20,34 +20,23 @@ public sealed interface Outcome {
          * The session was never opened, or its member has a newer one. A command is only sent when its session is known to
          * be open. So it will never be applied, unless it was applied before.
          */
-        UNKNOWN_SESSION("the session is not open, or a newer process of its member has replaced it"),
+        UNKNOWN_SESSION,
         /**
          * The sender had declared that it needs the reply no longer: the reply is gone, and the command will never be
          * applied again.
          */
-        BELOW_MARK("the command is below its session's low-water mark, so it already had a result"),
+        BELOW_MARK,
         /**
          * The sequence is too far ahead of the mark ({@link Limits#maxKeptReplies()}). This is the only temporary rejection:
          * a copy of the command after a higher mark may still be applied. A sender with fewer concurrent commands never gets
          * it.
          */
-        BEYOND_WINDOW("the session has too many commands with unacknowledged replies"),
+        BEYOND_WINDOW,
         /** The member has a session of the same or a higher incarnation, or another member has one with this id. */
-        STALE_INCARNATION("the member has a session of the same or a higher incarnation"),
+        STALE_INCARNATION,
         /** The number of members with a session has reached {@link Limits#maxSessions()}. */
-        TOO_MANY_SESSIONS("the maximum number of sessions is reached"),
+        TOO_MANY_SESSIONS,
         /** The member was removed from the cluster, and can never open a session again. */
-        MEMBER_REMOVED("the member was removed from the cluster");
-
-        private final String message;
-
-        Reason(String message) {
-            this.message = message;
-        }
-
-        /** The reason as a message for logs. */
-        public String message() {
-            return message;
-        }
+        MEMBER_REMOVED
     }
 }

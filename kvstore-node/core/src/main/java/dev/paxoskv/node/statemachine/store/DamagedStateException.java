@@ -6,9 +6,4 @@ public final class DamagedStateException extends RuntimeException {
     public DamagedStateException(String message) {
         super(message);
     }
-
-    /** Creates the exception with the damaged part and its cause. */
-    public DamagedStateException(String message, Throwable cause) {
-        super(message, cause);
-    }
 }
