@@ -14,8 +14,8 @@ final class ApplyJobs {
         /** Capture the current state. */
         record MakeCapture(CompletableFuture<Capture> made) implements Job {}
 
-        /** Replace the state. */
-        record Install(StagedSnapshot snapshot) implements Job {}
+        /** Continue to replace the state: frames have arrived, or the transfer was canceled. */
+        record Install(SnapshotPipe snapshot) implements Job {}
     }
 
     /** @param queue where the applier usually waits */

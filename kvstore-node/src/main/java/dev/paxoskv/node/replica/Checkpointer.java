@@ -44,6 +44,9 @@ final class Checkpointer {
     private long reportedNanos;
     private volatile long durable;
 
+    /** Whether an installation was abandoned since the last checkpoint of the state. */
+    private boolean abandoned;
+
     /**
      * Creates a checkpointer for a storage that was just opened.
      *
@@ -92,6 +95,17 @@ final class Checkpointer {
         }
     }
 
+    /** A frame of a snapshot was written. That is load too, so the buffer of the checkpoints stays. */
+    void received(long bytes) {
+        policy.applied(bytes);
+    }
+
+    /** An installation was abandoned. The storage sees its dead space with the next checkpoint, and frees it with later ones. */
+    void abandoned() {
+        abandoned = true;
+        reclaim.compacted();
+    }
+
     /** Compaction has done a step. */
     void compacted() {
         policy.compacted();
@@ -108,16 +122,20 @@ final class Checkpointer {
         }
         long journaled = storage.journaledBytes();
         long now = nanoTime.getAsLong();
-        if (storage.wantsCheckpoint() || policy.due(journaled, now) || reclaim.isCheckpointDue(journaled)) {
+        boolean needed = abandoned || storage.wantsCheckpoint();
+        if (needed || policy.due(journaled, now) || reclaim.isCheckpointDue(journaled)) {
             run(machine);
         } else if (policy.isIdle(now)) {
             storage.releaseBuffers();
         }
     }
 
-    /** Saves everything except the state if that uses too much memory; for a damaged state. */
+    /**
+     * Saves everything except the state if that uses too much memory, or to free the space of an abandoned installation;
+     * for a damaged state.
+     */
     void saveLogIfDue() {
-        if (storage.wantsCheckpoint()) {
+        if (storage.wantsCheckpoint() || (abandoned && reclaim.isCheckpointDue(storage.journaledBytes()))) {
             var _ = storage.checkpointLog().whenComplete((done, failure) -> {
                 if (failure != null) {
                     onFailure.accept(failure);
@@ -148,6 +166,7 @@ final class Checkpointer {
     CompletableFuture<Void> begin(StateMachine machine) {
         long journaled = storage.journaledBytes();
         long applied = machine.appliedSlot();
+        abandoned = false;
         machine.saveMeta();
         policy.done(journaled, nanoTime.getAsLong());
         return storage.checkpoint(applied).thenRun(() -> durable = applied);

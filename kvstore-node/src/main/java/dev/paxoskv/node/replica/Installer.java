@@ -1,33 +1,45 @@
 package dev.paxoskv.node.replica;
 
 import dev.paxoskv.node.replica.space.InstallSpaceCheck;
+import dev.paxoskv.node.snapshot.DecodedFrame;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.StateFiller;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
-import dev.paxoskv.node.statemachine.store.StateSink;
-import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StateInstall;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces this node's state with another member's snapshot, in one durable step, and loads it. Runs on the applier's
+ * Writes another member's snapshot next to this node's state while it arrives. Then it replaces the state in one durable
+ * step, and loads the new one. Until that step, the current state may be read, changed and saved. Runs on the applier's
  * thread.
  */
 final class Installer {
     /** Replaced leases stay readable beside the new ones only up to this fraction of the memory for the data. */
     private static final int REPLACED_LEASES_SHARE = 16;
 
+    /** The last step checks the space each time it has written this much. */
+    private static final int CHECK_BYTES = 4 << 20;
+
+    /** The approximate size of a version on disk, without its key and value. */
+    private static final int VERSION_BYTES = 48;
+
     private final NodeStorage storage;
     private final Checkpointer checkpoints;
     private final Limits limits;
     private final InstallSpaceCheck room;
     private final long memoryBytes;
+    private @Nullable Installation installation;
+    private long uncheckedBytes;
     private volatile boolean stopping;
+
+    /** A new state, and what fills it. */
+    private record Installation(StateInstall install, StateFiller filler) {}
 
     /** @param memoryBytes the limit for the memory of the index and the leases */
     Installer(NodeStorage storage, Checkpointer checkpoints, Limits limits, InstallSpaceCheck room, long memoryBytes) {
@@ -39,28 +51,67 @@ final class Installer {
     }
 
     /**
-     * Stores a snapshot that is newer than the current state. {@link #load} must follow.
+     * Writes the frames that have arrived. The first one starts an installation.
+     *
+     * @return the header if the snapshot is complete, so that {@link #complete} can follow; otherwise null
+     * @throws SnapshotException if the snapshot cannot be used; {@link #abandon} must follow
+     */
+    @Nullable SnapshotHeader write(SnapshotPipe snapshot) {
+        for (DecodedFrame frame : snapshot.take()) {
+            StateFiller filler = started().filler();
+            requireRoom();
+            frame.writeTo(filler);
+            snapshot.release(frame);
+            checkpoints.received(frame.bytes());
+            if (frame.isLast()) {
+                return filler.complete();
+            }
+        }
+        return null;
+    }
+
+    private Installation started() {
+        if (installation == null) {
+            StateInstall install = storage.install();
+            installation = new Installation(install, StateFiller.sameCluster(install.state(), limits));
+        }
+        return installation;
+    }
+
+    /** Whether a part of a snapshot is written. */
+    boolean isInstalling() {
+        return installation != null;
+    }
+
+    /**
+     * Makes the complete snapshot the stored state. It must be newer than the current one. {@link #load} must follow.
      *
      * @param present the current state machine, with all applied slots completed; or a damaged one, which is not saved
-     * @param staged the snapshot
-     * @throws dev.paxoskv.node.snapshot.SnapshotException if the snapshot cannot be used; the current state remains
-     * @throws IOException if it cannot be read; the current state remains
+     * @throws SnapshotException if there is no space; the current state remains, and {@link #abandon} must follow
      */
-    void install(StateMachine present, StagedSnapshot staged) throws IOException {
+    void complete(StateMachine present, SnapshotHeader header) {
+        if (installation == null) {
+            throw new IllegalStateException("no snapshot was written");
+        }
+        StateInstall install = installation.install();
         if (storage.stateDamage().isEmpty()) {
-            checkpoints.save(present).join(); // installing the new state must not save unsaved changes too
+            checkpoints.save(present).join(); // the switch to the new state must not save unsaved changes too
         }
-        SnapshotHeader header;
-        try (StateInstall install = storage.install()) {
-            CheckedSink sink = new CheckedSink(install.state());
-            StateFiller filler = StateFiller.sameCluster(sink, limits);
-            staged.readInto(filler);
-            header = filler.complete();
-            staged.deleteFile(); // the last step needs its space
-            install.complete(header.slot(), header.configurations(), sink::beforeWrite);
-        }
+        install.complete(header.slot(), header.configurations(), this::beforeWrite);
+        installation = null;
+        install.close();
         checkpoints.installed(header.slot());
         room.installed();
+    }
+
+    /** Removes what was written of a snapshot, if anything. Writes nothing to the disk. */
+    void abandon() {
+        Installation abandoned = installation;
+        installation = null;
+        if (abandoned != null) {
+            abandoned.install().close();
+            checkpoints.abandoned();
+        }
     }
 
     /**
@@ -88,53 +139,23 @@ final class Installer {
         return stopping;
     }
 
+    private void beforeWrite(int bytes) {
+        if (stopping) {
+            throw new CancellationException("the node is stopping");
+        }
+        uncheckedBytes += VERSION_BYTES + bytes;
+        if (uncheckedBytes >= CHECK_BYTES) {
+            uncheckedBytes = 0;
+            requireRoom();
+        }
+    }
+
     /** Stops before the volume is full: the storage itself would wait for space, while the snapshot uses it. */
-    private final class CheckedSink implements StateSink {
-        private static final int CHECK_BYTES = 4 << 20;
-
-        /** The approximate size of a version on disk, without its key and value. */
-        private static final int VERSION_BYTES = 48;
-
-        private final StateSink sink;
-        private long unchecked;
-
-        CheckedSink(StateSink sink) {
-            this.sink = sink;
-        }
-
-        @Override
-        public void expectRevisionOrder(long compactRevision) {
-            sink.expectRevisionOrder(compactRevision);
-        }
-
-        @Override
-        public void add(byte[] key, Version version) {
-            beforeWrite(key.length + version.value().length);
-            sink.add(key, version);
-        }
-
-        void beforeWrite(int bytes) {
-            if (stopping) {
-                throw new CancellationException("the node is stopping");
-            }
-            unchecked += VERSION_BYTES + bytes;
-            if (unchecked >= CHECK_BYTES) {
-                unchecked = 0;
-                requireRoom();
-            }
-        }
-
-        private void requireRoom() {
-            try {
-                room.require();
-            } catch (IOException full) {
-                throw new SnapshotException(full.getMessage() + ". Enlarge the volume", full);
-            }
-        }
-
-        @Override
-        public void putMeta(String name, byte[] value) {
-            sink.putMeta(name, value);
+    private void requireRoom() {
+        try {
+            room.require();
+        } catch (IOException full) {
+            throw new SnapshotException(full.getMessage() + ". Enlarge the volume", full);
         }
     }
 }

@@ -177,8 +177,7 @@ final class ReplicaThreads {
                 core,
                 listener);
         this.snapshots.madeBy(() -> lacksFiles ? applier.captureAtEnd() : applier.capture());
-        this.fetcher = new SnapshotFetcher(
-                genesis, around.network(), around.directory(), System::nanoTime, installRoom, applier);
+        this.fetcher = new SnapshotFetcher(genesis, around.network(), System::nanoTime, installRoom, applier);
         this.volume = spaceKeeper();
         this.coreWorker = new Worker("paxos-core", core, this::fail);
         this.diskWorker = new Worker("paxos-disk", disk, this::fail);

@@ -8,12 +8,12 @@ import dev.paxoskv.node.replica.peers.SnapshotPullException;
 import dev.paxoskv.node.replica.space.InstallSpaceCheck;
 import dev.paxoskv.node.replica.thread.Mailbox;
 import dev.paxoskv.node.replica.thread.Worker;
+import dev.paxoskv.node.snapshot.DecodedFrame;
+import dev.paxoskv.node.snapshot.FrameDecoder;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotReader;
 import dev.paxoskv.node.storage.LargeValues;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,9 +24,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches another member's snapshot into a file, on a separate thread, and passes it to the applier. An interrupted transfer
- * continues after the last complete frame, as long as the sender keeps the capture. A transfer without progress is canceled,
- * and the core requests another one.
+ * Fetches and verifies another member's snapshot on a separate thread, and passes each frame to the applier, which writes it.
+ * An interrupted transfer continues after the last complete frame, as long as the sender keeps the capture. A transfer
+ * without progress is canceled, and the core requests another one.
  */
 final class SnapshotFetcher implements Worker.Task {
     private static final Logger LOG = Logger.getLogger(SnapshotFetcher.class);
@@ -46,47 +46,47 @@ final class SnapshotFetcher implements Worker.Task {
 
     private final Genesis genesis;
     private final PeerNetwork network;
-    private final Path directory;
     private final LongSupplier nanoTime;
     private final ApplyLoop applier;
     private final Mailbox<MemberId> mailbox = new Mailbox<>(Integer.MAX_VALUE);
     private final InstallSpaceCheck room;
 
-    /** The last complete snapshot. The applier closes it when it has read the file. */
-    private volatile @Nullable StagedSnapshot complete;
+    /** The last transfer that has reached the applier. The next one waits until the applier has closed its pipe. */
+    private @Nullable Transfer last;
 
-    // Of all attempts since the last installation, so that one that keeps failing shows no progress.
+    /** Of all attempts since the last installation, so that one that keeps failing shows no progress. */
     private final LongAccumulator mostReceived = new LongAccumulator(Math::max, 0);
-    private final LongAccumulator mostInstalled = new LongAccumulator(Math::max, 0);
 
     private long nextProgressNanos;
     private boolean rejected;
     private volatile boolean stopping;
 
+    /** One attempt to fetch a snapshot, over any number of connections. */
+    private static final class Transfer {
+        private final FrameDecoder decoder = new FrameDecoder();
+        private final SnapshotReader reader = decoder.reader();
+        private final SnapshotPipe pipe = new SnapshotPipe();
+
+        /** The size of the frames that have entered the pipe. */
+        private long bytes;
+    }
+
     /**
-     * Creates a fetcher; removes the files of an earlier process.
+     * Creates a fetcher.
      *
      * @param genesis the genesis of the cluster
      * @param network the connections to the members
-     * @param directory the directory for the file
      * @param nanoTime a monotonic clock
-     * @param room whether the file fits
+     * @param room whether to wait for space
      * @param applier installs the snapshot
      */
     SnapshotFetcher(
-            Genesis genesis,
-            PeerNetwork network,
-            Path directory,
-            LongSupplier nanoTime,
-            InstallSpaceCheck room,
-            ApplyLoop applier) {
+            Genesis genesis, PeerNetwork network, LongSupplier nanoTime, InstallSpaceCheck room, ApplyLoop applier) {
         this.room = room;
         this.genesis = genesis;
         this.network = network;
-        this.directory = directory;
         this.nanoTime = nanoTime;
         this.applier = applier;
-        StagedSnapshot.removeLeftOver(directory);
     }
 
     /** Fetches the newest snapshot of a member. Thread-safe. */
@@ -94,19 +94,17 @@ final class SnapshotFetcher implements Worker.Task {
         mailbox.put(from);
     }
 
-    /** How far the best attempt has come. Thread-safe. */
+    /** How far the best attempt has come. What it has received is installed, except for the frames in the pipe. Thread-safe. */
     DetailCode.ReceivingSnapshot progress() {
-        StagedSnapshot last = complete;
-        return new DetailCode.ReceivingSnapshot(
-                mostReceived.get(), Math.max(mostInstalled.get(), last == null ? 0 : last.readBytes()));
+        long bytes = mostReceived.get();
+        return new DetailCode.ReceivingSnapshot(bytes, bytes);
     }
 
-    private void forget(StagedSnapshot last) {
-        mostInstalled.accumulate(last.readBytes());
-        complete = null;
-        if (!applier.canInstall(last.header().slot())) {
+    private void forget(Transfer ended) {
+        last = null;
+        if (ended.reader.isComplete()
+                && !applier.canInstall(ended.reader.header().slot())) {
             mostReceived.reset();
-            mostInstalled.reset();
         }
     }
 
@@ -117,8 +115,11 @@ final class SnapshotFetcher implements Worker.Task {
 
     @Override
     public boolean polls() {
-        StagedSnapshot last = complete;
-        return rejected || (last != null && !last.isClosed());
+        return rejected || waitsForApplier();
+    }
+
+    private boolean waitsForApplier() {
+        return last != null && !last.pipe.isClosed();
     }
 
     @Override
@@ -128,7 +129,7 @@ final class SnapshotFetcher implements Worker.Task {
 
     @Override
     public void runOnce(long waitNanos) {
-        if (complete != null && !complete.isClosed()) {
+        if (waitsForApplier()) {
             LockSupport.parkNanos(waitNanos);
             return;
         }
@@ -141,46 +142,37 @@ final class SnapshotFetcher implements Worker.Task {
         if (asked.isEmpty() || rejected) {
             return;
         }
-        if (complete != null) {
-            forget(complete);
+        if (last != null) {
+            forget(last);
         }
         MemberId from = asked.getLast();
-        try {
-            StagedSnapshot staged = StagedSnapshot.create(directory);
-            if (fetchInto(staged, from)) {
-                LOG.infof(
-                        "received a snapshot up to log index %d from member %s: %d bytes",
-                        staged.header().slot(), from, staged.bytes());
-                complete = staged;
-                applier.install(staged);
-                return;
-            }
-            staged.close();
-        } catch (IOException full) {
-            room.ranOut();
-            LOG.warnf("cannot store a snapshot in %s: %s. Free space on the disk, or enlarge it", directory, full);
-            removeLeftOver();
+        Transfer transfer = new Transfer();
+        boolean complete = receive(transfer, from);
+        if (transfer.bytes == 0) {
+            applier.notInstalled();
+            return;
         }
-        applier.notInstalled();
-    }
-
-    private void removeLeftOver() {
-        try {
-            StagedSnapshot.removeLeftOver(directory);
-        } catch (SnapshotException stuck) {
-            LOG.warn(stuck.getMessage());
+        last = transfer;
+        if (complete) {
+            LOG.infof(
+                    "received a snapshot up to log index %d from member %s: %d bytes",
+                    transfer.reader.header().slot(), from, transfer.bytes);
+        } else {
+            transfer.pipe.cancel();
+            applier.install(transfer.pipe);
         }
     }
 
-    private boolean fetchInto(StagedSnapshot staged, MemberId from) throws IOException {
+    /** Returns whether the applier has got all frames. */
+    private boolean receive(Transfer transfer, MemberId from) {
         LOG.infof("fetching a snapshot from member %s", from);
         nextProgressNanos = nanoTime.getAsLong() + PROGRESS_NANOS;
-        SnapshotReader reader = staged.reader();
+        SnapshotReader reader = transfer.reader;
         int idle = 0;
-        while (!reader.isComplete() && !stopping) {
+        while (needsFrames(transfer)) {
             long before = reader.position().index();
             try {
-                pull(staged, from);
+                pull(transfer, from);
             } catch (SnapshotPullException | SnapshotException broken) {
                 boolean resumable = !(broken instanceof SnapshotPullException ended) || ended.isResumable();
                 idle = reader.position().index() > before ? 0 : idle + 1;
@@ -191,30 +183,31 @@ final class SnapshotFetcher implements Worker.Task {
                     return false;
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
-            } catch (IOException full) {
-                staged.close(); // an open file uses space even after it was deleted
-                throw full;
             }
         }
         return reader.isComplete();
     }
 
+    private boolean needsFrames(Transfer transfer) {
+        return !transfer.reader.isComplete() && !transfer.pipe.isClosed() && !stopping;
+    }
+
     /** Receives frames after the last complete one, up to the end of the snapshot. */
-    private void pull(StagedSnapshot staged, MemberId from) throws SnapshotPullException, IOException {
-        SnapshotReader reader = staged.reader();
+    private void pull(Transfer transfer, MemberId from) throws SnapshotPullException {
+        SnapshotReader reader = transfer.reader;
         long capture = reader.position().index() == 0 ? 0 : reader.header().capture();
         try (SnapshotPull pull = network.pullSnapshot(from, capture, reader.position())) {
             long lastNanos = nanoTime.getAsLong();
-            while (!reader.isComplete() && !stopping) {
+            while (needsFrames(transfer)) {
+                if (!transfer.pipe.awaitRoom(POLL.toNanos())) {
+                    lastNanos = nanoTime.getAsLong(); // the applier is slow, and not the sender
+                    continue;
+                }
                 byte[] frame = pull.next(POLL);
                 if (frame != null) {
-                    room.require();
-                    LargeValues.requireHeapFor(frame.length);
-                    staged.append(frame);
-                    mostReceived.accumulate(staged.bytes());
-                    requireUsable(reader.header());
+                    pass(transfer, frame);
                     lastNanos = nanoTime.getAsLong();
-                    logProgress(staged, from, lastNanos);
+                    logProgress(transfer, from, lastNanos);
                 } else if (nanoTime.getAsLong() - lastNanos > SILENCE_NANOS) {
                     throw new SnapshotPullException(true, "no frame for a long time");
                 }
@@ -224,10 +217,21 @@ final class SnapshotFetcher implements Worker.Task {
         }
     }
 
-    private void logProgress(StagedSnapshot staged, MemberId from, long nowNanos) {
+    /** Verifies a frame, and passes it to the applier. */
+    private void pass(Transfer transfer, byte[] frame) throws SnapshotPullException {
+        LargeValues.requireHeapFor(frame.length);
+        DecodedFrame decoded = transfer.decoder.decode(frame);
+        requireUsable(transfer.reader.header());
+        transfer.pipe.add(decoded);
+        transfer.bytes += decoded.bytes();
+        mostReceived.accumulate(transfer.bytes);
+        applier.install(transfer.pipe);
+    }
+
+    private void logProgress(Transfer transfer, MemberId from, long nowNanos) {
         if (nowNanos - nextProgressNanos >= 0) {
             nextProgressNanos = nowNanos + PROGRESS_NANOS;
-            LOG.infof("still fetching a snapshot from member %s: %d bytes so far", from, staged.bytes());
+            LOG.infof("still fetching a snapshot from member %s: %d bytes so far", from, transfer.bytes);
         }
     }
 
@@ -238,10 +242,5 @@ final class SnapshotFetcher implements Worker.Task {
         if (!applier.canInstall(header.slot())) {
             throw new SnapshotPullException(false, "the snapshot is older than the state of this member");
         }
-    }
-
-    @Override
-    public void ended() {
-        removeLeftOver();
     }
 }

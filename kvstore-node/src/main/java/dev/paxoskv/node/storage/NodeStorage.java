@@ -135,15 +135,15 @@ public interface NodeStorage extends AutoCloseable {
      * @param appliedSlot the last slot that the state has applied
      * @return completes when the checkpoint is durable; fails with a {@link StorageException} if it may not be
      * @throws StorageException if anything failed before
-     * @throws IllegalStateException during an installation
      */
     CompletableFuture<Void> checkpoint(long appliedSlot);
 
     /**
-     * Makes a checkpoint without the state, while that is damaged. The state cannot be used afterwards, even after a restart:
-     * it must be replaced.
+     * Makes a checkpoint without the state, while that is damaged. A state that was loaded cannot be used afterwards,
+     * even after a restart: it must be replaced.
      *
      * @return as for {@link #checkpoint}
+     * @throws IllegalStateException during an installation
      */
     CompletableFuture<Void> checkpointLog();
 
@@ -181,13 +181,14 @@ public interface NodeStorage extends AutoCloseable {
      * @param upToSlot the last slot to truncate
      * @throws IllegalArgumentException if it is above the last slot of the last <em>durable</em> checkpoint: later entries
      *     are needed after a crash
-     * @throws IllegalStateException during an installation
      */
     void truncate(long upToSlot);
 
     /**
      * Starts to replace the state with another one. There is one installation at a time. Until it is completed or closed,
-     * the current state must not change, and {@link #checkpoint} and {@link #truncate} must not be called.
+     * the current state may still be changed and {@linkplain #checkpoint saved}, and the log truncated. A start ignores what
+     * an incomplete installation has written. If the current state is damaged, an installation may have the effect of
+     * {@link #checkpointLog}.
      *
      * @throws StorageException if anything failed before
      * @throws IllegalStateException during another installation

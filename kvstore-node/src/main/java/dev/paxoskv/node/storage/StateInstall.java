@@ -10,7 +10,8 @@ import java.util.function.IntConsumer;
  * filled next to the current one, which readers continue to use, and replaces it in one step. After a crash at any moment,
  * the directory holds either the old state with its log or the new state with its log.
  *
- * <p>The applier's thread calls all methods. The disk thread may append at the same time.
+ * <p>The applier's thread calls all methods, and may change the current state between them. The disk thread may append
+ * at the same time.
  */
 public interface StateInstall extends AutoCloseable {
 

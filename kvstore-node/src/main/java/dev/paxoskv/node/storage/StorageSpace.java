@@ -42,6 +42,11 @@ public interface StorageSpace {
     /** Returns the current usage of the volume. Fast; writes nothing. */
     Usage usage();
 
+    /** Whether the reusable space has a gap that takes the next checkpoints, so that they need no free space. */
+    default boolean hasRoomInsideFiles() {
+        return false;
+    }
+
     /** Whether a write is waiting for space. */
     boolean isWaiting();
 

@@ -7,29 +7,30 @@ import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.snapshot.Frame;
+import dev.paxoskv.node.snapshot.FrameSource;
 import dev.paxoskv.node.snapshot.SnapshotReader;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import dev.paxoskv.node.storage.NodeStorage;
+import dev.paxoskv.node.storage.StorageListener;
+import dev.paxoskv.node.storage.StorageOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members that lag behind truncated logs or have a damaged log, and backups. Uses real threads and files. */
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CatchUpTest {
     private static final Duration PATIENT = Duration.ofSeconds(60);
     private static final byte[] VALUE = new byte[2_000];
+    private static final int LARGE_VALUES = 12;
 
     @TempDir
     Path directory;
@@ -53,7 +55,6 @@ class CatchUpTest {
             assertThat(cluster.installed).hasPositiveValue();
             put(late, "after", "the snapshot");
             assertThat(get(first, "after")).isEqualTo("the snapshot");
-            assertThat(directory.resolve("n2").resolve("incoming.snapshot")).doesNotExist();
             cluster.stop(late);
             assertSameState(cluster.start(2), first);
         }
@@ -121,45 +122,103 @@ class CatchUpTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
-    void transferWithoutSpaceFreesItsSpace() throws IOException {
+    void fetchesADamagedFrameAgain() {
+        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options())) {
+            Replica first = cluster.start(0);
+            cluster.start(1);
+            writeUntilTruncated(cluster, first);
+            Set<Long> damaged = ConcurrentHashMap.newKeySet();
+            cluster.damagedFrames = damaged::add;
+            assertSameState(cluster.start(2), first);
+            assertThat(damaged).hasSizeGreaterThan(3);
+            assertThat(cluster.installed).hasValue(1);
+        }
+    }
+
+    @Test
+    void keepsServingItsStateWhileATransferHangs() {
+        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options())) {
+            List<Replica> nodes = cluster.startAll();
+            Replica late = nodes.getLast();
+            put(late, "k", "old");
+            cluster.deaf.add(late.status().member());
+            writeLargeState(cluster, nodes.getFirst());
+            CompletableFuture<Boolean> released = new CompletableFuture<>();
+            CompletableFuture<Void> hangs = new CompletableFuture<>();
+            cluster.frames = frame -> {
+                if (frame == LARGE_VALUES) {
+                    hangs.complete(null);
+                    return released.join();
+                }
+                return true;
+            };
+            cluster.deaf.clear();
+            hangs.join();
+
+            assertThat(late.read(Consistency.STALE).join().size()).isEqualTo(1);
+            try (FrameSource capture =
+                    late.snapshots().open(cluster.member(0).id(), 0).join()) { // the applier makes it
+                assertThat(capture.header().liveEntries()).isEqualTo(1);
+            }
+            released.complete(true);
+            assertSameState(late, nodes.getFirst());
+        }
+    }
+
+    @Test
+    void canceledTransferFreesItsSpace() {
         List<SmallVolume> volumes = new ArrayList<>();
-        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(), storage -> {
+        List<NodeStorage> files = new ArrayList<>();
+        StorageOptions littleMemory = new StorageOptions(1 << 20, 1, 1, StorageListener.NONE);
+        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(), littleMemory, storage -> {
+            files.add(storage);
             volumes.add(new SmallVolume(storage));
             return volumes.getLast();
         })) {
             Replica first = cluster.start(0);
             cluster.start(1);
-            writeUntilTruncated(cluster, first);
-            CompletableFuture<Boolean> full = new CompletableFuture<>();
-            cluster.frames = frame -> full.join();
+            writeLargeState(cluster, first);
+            LongSupplier used = () -> directory.resolve("n2/paxoskv.mv").toFile().length()
+                    - files.getLast().space().usage().reusable();
+            CompletableFuture<Void> full = new CompletableFuture<>();
+            cluster.frames = frame -> {
+                if (frame == LARGE_VALUES && !full.isDone()) {
+                    await(() -> used.getAsLong() > 4 << 20);
+                    volumes.getLast().use(950);
+                    full.complete(null);
+                }
+                return true;
+            };
             Replica late = cluster.start(2);
-            Path file = directory.resolve("n2").resolve("incoming.snapshot");
-            await(() -> Files.exists(file) && late.status().space().reserveBytes() > 0);
-            volumes.getLast().use(950);
-            full.complete(true);
-            await(() -> Files.notExists(file));
-            cluster.stop(late);
-            assertThat(openFiles()).isNotEmpty().noneMatch(open -> open.startsWith(file.toString()));
+            full.join();
+            await(() -> used.getAsLong() < 1 << 20);
+            assertThat(cluster.installed).hasValue(0);
+
+            volumes.getLast().use(0);
+            assertSameState(late, first);
         }
+    }
+
+    /** Writes values that each fill a frame, and truncates the logs. */
+    private static void writeLargeState(LocalReplicas cluster, Replica by) {
+        for (int i = 0; i < LARGE_VALUES; i++) {
+            put(by, "large" + i, "x".repeat(1 << 20));
+        }
+        writeUntilTruncated(cluster, by);
     }
 
     @Test
     void installationThatFillsTheVolumeWithItsVersionsIsAbandonedAndRetried() {
         List<FillingInstalls> volumes = new ArrayList<>();
         try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(), storage -> {
-            volumes.add(new FillingInstalls(
-                    storage, directory.resolve("n2").resolve("incoming.snapshot"), FillingInstalls.Step.RECEIVING));
+            volumes.add(new FillingInstalls(storage, FillingInstalls.Step.RECEIVING));
             return volumes.getLast().volume();
         })) {
             Replica first = cluster.start(0);
             cluster.start(1);
             writeUntilTruncated(cluster, first);
-            for (int i = 0; i < 5; i++) {
-                put(first, "large" + i, "x".repeat(1 << 20)); // the space is checked every 4 MiB
-            }
             assertSameState(cluster.start(2), first);
-            assertThat(volumes.getLast().events()).startsWith("receiving", "receiving", "file deleted", "installed");
+            assertThat(volumes.getLast().events()).startsWith("receiving", "receiving", "last step", "installed");
         }
     }
 
@@ -168,30 +227,15 @@ class CatchUpTest {
     void installationThatFillsTheVolumeInItsLastStepIsAbandonedAndRetried() {
         List<FillingInstalls> volumes = new ArrayList<>();
         try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(), storage -> {
-            volumes.add(new FillingInstalls(
-                    storage, directory.resolve("n2").resolve("incoming.snapshot"), FillingInstalls.Step.LAST));
+            volumes.add(new FillingInstalls(storage, FillingInstalls.Step.LAST));
             return volumes.getLast().volume();
         })) {
             Replica first = cluster.start(0);
             cluster.start(1);
             writeUntilTruncated(cluster, first);
             assertSameState(cluster.start(2), first);
-            assertThat(volumes.getLast().events()).startsWith("file deleted", "abandoned", "file deleted", "installed");
+            assertThat(volumes.getLast().events()).startsWith("last step", "abandoned", "last step", "installed");
         }
-    }
-
-    private static List<String> openFiles() throws IOException {
-        List<String> open = new ArrayList<>();
-        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
-            for (Path descriptor : descriptors) {
-                try {
-                    open.add(Files.readSymbolicLink(descriptor).toString());
-                } catch (NoSuchFileException closed) {
-                    // another thread has just closed it
-                }
-            }
-        }
-        return open;
     }
 
     @Test

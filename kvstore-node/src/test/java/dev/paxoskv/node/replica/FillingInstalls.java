@@ -6,8 +6,6 @@ import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StateInstall;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,7 +14,6 @@ import java.util.function.IntConsumer;
 /** A small volume that is full during one step of the first installation. In the last step, each version counts as 8 MiB. */
 final class FillingInstalls {
     private final SmallVolume volume;
-    private final Path received;
     private final Step full;
     private final List<String> events = new CopyOnWriteArrayList<>();
 
@@ -27,10 +24,8 @@ final class FillingInstalls {
         LAST
     }
 
-    /** @param received the file in which the member collects a snapshot */
-    FillingInstalls(NodeStorage storage, Path received, Step full) {
+    FillingInstalls(NodeStorage storage, Step full) {
         this.full = full;
-        this.received = received;
         this.volume = new SmallVolume(new StorageAround(storage) {
             @Override
             public StateInstall install() {
@@ -43,7 +38,7 @@ final class FillingInstalls {
         return volume;
     }
 
-    /** The steps of the installations. Before each last step: whether the received file still used space. */
+    /** The steps of the installations. */
     List<String> events() {
         return events;
     }
@@ -84,7 +79,7 @@ final class FillingInstalls {
         @Override
         public void complete(long slot, SortedMap<Long, Configuration> configurations, IntConsumer beforeWrite) {
             volume.use(events.isEmpty() ? SmallVolume.CAPACITY : 0);
-            events.add(Files.exists(received) ? "file exists" : "file deleted");
+            events.add("last step");
             try {
                 begun.complete(slot, configurations, _ -> beforeWrite.accept(8 << 20));
                 events.add("installed");

@@ -40,6 +40,7 @@ final class LocalReplicas implements AutoCloseable {
 
     private final Path directory;
     private final ReplicaOptions options;
+    private final StorageOptions storageOptions;
     private final UnaryOperator<NodeStorage> wrapper;
     private final List<NodeStorage> storages = new ArrayList<>();
     private final Genesis genesis;
@@ -55,6 +56,9 @@ final class LocalReplicas implements AutoCloseable {
     /** Gets the number of each snapshot frame. If it returns false, the transfer is interrupted at this frame. */
     volatile LongPredicate frames = frame -> true;
 
+    /** Gets the number of each snapshot frame. If it returns true, a bit of this frame flips on its way. */
+    volatile LongPredicate damagedFrames = frame -> false;
+
     /** The limits of the nodes that start from now on, unless the test simulates their volumes. */
     SpaceLimits limits = SpaceLimits.NONE;
 
@@ -64,6 +68,16 @@ final class LocalReplicas implements AutoCloseable {
 
     /** Opens the data directories, and forms the cluster if they are new. */
     LocalReplicas(Path directory, int nodes, ReplicaOptions options, UnaryOperator<NodeStorage> wrapper) {
+        this(directory, nodes, options, STORAGE, wrapper);
+    }
+
+    LocalReplicas(
+            Path directory,
+            int nodes,
+            ReplicaOptions options,
+            StorageOptions storageOptions,
+            UnaryOperator<NodeStorage> wrapper) {
+        this.storageOptions = storageOptions;
         this.directory = directory;
         this.options = options;
         this.wrapper = wrapper;
@@ -78,7 +92,7 @@ final class LocalReplicas implements AutoCloseable {
 
     private Member open(int index) {
         NodeStorage storage = wrapper.apply(
-                StorageEngines.named(StorageEngines.DEFAULT).open(directory.resolve("n" + index), STORAGE));
+                StorageEngines.named(StorageEngines.DEFAULT).open(directory.resolve("n" + index), storageOptions));
         storages.add(storage);
         return member(index);
     }
@@ -215,8 +229,12 @@ final class LocalReplicas implements AutoCloseable {
                 throw new SnapshotPullException(true, "the connection broke");
             }
             Frame frame = read();
+            byte[] bytes = frame.bytes();
+            if (damagedFrames.test(position.index())) {
+                bytes[bytes.length - 1] ^= 1;
+            }
             position = frame.next();
-            return frame.bytes();
+            return bytes;
         }
 
         private Frame read() throws SnapshotPullException {

@@ -171,8 +171,6 @@ class StorageContractTest {
             storage.checkpoint(3).join();
 
             try (StateInstall install = storage.install()) {
-                assertThatThrownBy(() -> storage.checkpoint(3)).isInstanceOf(IllegalStateException.class);
-                assertThatThrownBy(() -> storage.truncate(3)).isInstanceOf(IllegalStateException.class);
                 assertThatThrownBy(storage::install).isInstanceOf(IllegalStateException.class);
                 assertThatThrownBy(() -> install.complete(2, new TreeMap<>()))
                         .isInstanceOf(IllegalArgumentException.class)
@@ -187,6 +185,29 @@ class StorageContractTest {
             }
             assertThatThrownBy(() -> ended.complete(8, new TreeMap<>())).isInstanceOf(IllegalStateException.class);
             assertThat(storage.state().get(KEY)).isEqualTo(version(1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mvstore", "memory"})
+    void theCurrentStateChangesAndIsSavedDuringAnInstallation(String engine) {
+        try (NodeStorage storage = open(engine)) {
+            storage.form(genesis(storage.member(), 1));
+            appendSlots(storage, 1, 8);
+            try (StateInstall install = storage.install()) {
+                install.state().add(OTHER_KEY, version(5));
+                storage.state().put(KEY, version(1));
+                storage.checkpoint(4).join();
+                storage.truncate(4);
+                assertThat(storage.state().get(KEY)).isEqualTo(version(1));
+                assertThat(storage.state().get(OTHER_KEY)).isNull();
+                assertThatThrownBy(() -> install.complete(3, new TreeMap<>()))
+                        .isInstanceOf(IllegalArgumentException.class);
+                install.complete(6, new TreeMap<>());
+            }
+            assertThat(storage.state().get(KEY)).isNull();
+            assertThat(storage.state().get(OTHER_KEY)).isEqualTo(version(5));
+            assertThat(storage.log().firstSlot()).isEqualTo(7);
         }
     }
 

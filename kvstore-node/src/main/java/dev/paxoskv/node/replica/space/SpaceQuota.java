@@ -273,7 +273,8 @@ public final class SpaceQuota implements SpaceExchange {
     }
 
     /**
-     * Whether another member's state may use more of this volume: half of the reserve must remain.
+     * Whether another member's state may use more of this volume: half of the reserve must remain. Space inside the
+     * files counts if the state would be written there, because an abandoned installation may leave them at their size.
      *
      * @return false also if the volume cannot be read
      */
@@ -281,7 +282,9 @@ public final class SpaceQuota implements SpaceExchange {
         try {
             // the space for deletions is free again when the other state has replaced the current one
             long reserve = status.reserveBytes() - storage.deletionBytes();
-            return storage.usage().free() >= reserve / 2;
+            Usage usage = storage.usage();
+            return usage.free() >= reserve / 2
+                    || (usage.free() + usage.reusable() >= reserve / 2 && storage.hasRoomInsideFiles());
         } catch (StorageException unreadable) {
             return false;
         }

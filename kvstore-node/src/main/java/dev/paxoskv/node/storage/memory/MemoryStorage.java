@@ -223,14 +223,12 @@ final class MemoryStorage implements NodeStorage, LogReader {
 
     @Override
     public CompletableFuture<Void> checkpoint(long appliedSlot) {
-        requireNoInstallation();
         applied = appliedSlot;
         return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public void truncate(long upToSlot) {
-        requireNoInstallation();
         if (upToSlot > applied) {
             throw new IllegalArgumentException("the last checkpoint has applied index " + applied
                     + ", so later log entries are needed and cannot be" + " truncated up to " + upToSlot);

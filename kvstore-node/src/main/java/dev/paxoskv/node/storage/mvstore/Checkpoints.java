@@ -132,6 +132,11 @@ final class Checkpoints implements AutoCloseable {
                 || maps.store().getUnsavedMemory() > MOST_UNSAVED * limit;
     }
 
+    /** The most that the running checkpoint and the next one write together. Thread-safe. */
+    long mostUnsavedBytes() {
+        return MOST_UNSAVED * unsavedLimit.getAsLong();
+    }
+
     /** Waits for the current checkpoint, if there is one. Thread-safe. */
     void await() {
         last.exceptionally(failed -> null).join();

@@ -31,6 +31,9 @@ final class DataDirectory {
             HistoryFile.NAME,
             HistoryFile.NEW);
 
+    /** Files that a killed node may leave incomplete. Releases up to 0.4 collect another member's snapshot in the second. */
+    private static final Set<String> INCOMPLETE = Set.of(Segment.NEW, "incoming.snapshot");
+
     /** The pause between attempts to write to a full volume. */
     private static final long FULL_DISK_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -66,8 +69,8 @@ final class DataDirectory {
             if (!disk.list().contains(StoreFile.NAME)) {
                 requireEmpty(disk, options.sharesDirectory() ? unrelated(disk) : new String[0]);
                 format(disk, factory);
-            } else if (disk.list().contains(Segment.NEW)) {
-                disk.delete(Segment.NEW); // incomplete, and a full volume needs its space
+            } else {
+                deleteIncomplete(disk);
             }
             int pageCache = Math.min(options.cacheMegabytes(), MOST_PAGE_CACHE_MEGABYTES);
             StoreFile maps = StoreFile.open(disk, StoreFile.NAME, Disk.Access.WRITE, pageCache, factory);
@@ -83,6 +86,15 @@ final class DataDirectory {
                             e));
         } catch (RuntimeException e) {
             throw closing(lock, e);
+        }
+    }
+
+    /** A full volume needs the space of these files. */
+    private static void deleteIncomplete(Disk disk) throws IOException {
+        for (String name : disk.list()) {
+            if (INCOMPLETE.contains(name)) {
+                disk.delete(name);
+            }
         }
     }
 

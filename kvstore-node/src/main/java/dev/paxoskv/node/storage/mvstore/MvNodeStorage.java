@@ -107,7 +107,7 @@ final class MvNodeStorage implements NodeStorage {
         }
         checkpoints.await();
         failure.check(); // a conversion can fill the volume
-        space.watch(states);
+        space.watch(states, checkpoints);
         // an unreadable state stays unchanged: the error may be temporary, and there may be no other copy
         if (meta.stateFormat() < NodeMeta.FORMAT && damaged.what() == null) {
             useMaps(this::convert);
@@ -306,17 +306,19 @@ final class MvNodeStorage implements NodeStorage {
         return write(meta.applied());
     }
 
-    /** The file may have only a part of the last changes, so a start must not use this state. */
+    /**
+     * The file may have only a part of the last changes, so a start must not use this state. One that could not be opened
+     * has no changes, and the error may be temporary.
+     */
     private void giveUpDamagedState() {
         String what = damaged.what();
-        if (what != null) {
+        if (what != null && states.isOpen()) {
             useMaps(() -> meta.damage(what));
         }
     }
 
     @Override
     public CompletableFuture<Void> checkpoint(long appliedSlot) {
-        requireNoInstallation();
         return commit(appliedSlot);
     }
 
@@ -351,13 +353,15 @@ final class MvNodeStorage implements NodeStorage {
      */
     private void limitUnsavedState() {
         if (!checkpoints.isRunning() && maps.store().getUnsavedMemory() >= unsavedLimit() * 3 / 2) {
+            if (installing != null) {
+                giveUpDamagedState(); // the damage may have interrupted a change, also after the installation began
+            }
             var _ = write(meta.applied());
         }
     }
 
     @Override
     public void truncate(long upToSlot) {
-        requireNoInstallation();
         long safe = checkpoints.appliedByLast();
         if (upToSlot > safe) {
             throw new IllegalArgumentException("the last durable checkpoint has applied index " + safe
@@ -370,7 +374,6 @@ final class MvNodeStorage implements NodeStorage {
     public StateInstall install() {
         requireNoInstallation();
         failure.check();
-        giveUpDamagedState();
         long generation = states.next();
         try {
             MvStateInstall begun = new MvStateInstall(this, generation, states.writer(generation));

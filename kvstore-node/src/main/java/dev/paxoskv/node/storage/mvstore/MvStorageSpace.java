@@ -28,6 +28,7 @@ final class MvStorageSpace implements StorageSpace {
     private final FileCompaction compaction;
     private volatile Supplier<Optional<VersionStore>> state = Optional::empty;
     private volatile LongSupplier indexBytes = () -> 0;
+    private volatile LongSupplier mostUnsavedBytes = () -> Long.MAX_VALUE;
 
     MvStorageSpace(WaitForSpaceDisk disk, SpaceReserve reserve, StoreFile maps) {
         this.disk = disk;
@@ -50,8 +51,14 @@ final class MvStorageSpace implements StorageSpace {
         }
     }
 
-    /** Sets the source of the current state, once it is open. */
-    void watch(StateGenerations states) {
+    @Override
+    public boolean hasRoomInsideFiles() {
+        return file.largestGap() >= mostUnsavedBytes.getAsLong();
+    }
+
+    /** Sets the source of the current state, once it is open, and what writes it. */
+    void watch(StateGenerations states, Checkpoints checkpoints) {
+        mostUnsavedBytes = checkpoints::mostUnsavedBytes;
         state = () -> Optional.of(states.current());
         indexBytes = states::indexBytes;
     }

@@ -98,6 +98,11 @@ final class StateGenerations {
         return loaded;
     }
 
+    /** Whether the blocks of the current state could be opened. Otherwise nothing can have changed them. */
+    boolean isOpen() {
+        return !currentFiles.isEmpty();
+    }
+
     /** The memory of the index. It counts before it is loaded, so that a full member does not report room meanwhile. */
     long indexBytes() {
         return loaded ? current.indexBytes() : unloadedBytes;

@@ -280,11 +280,25 @@ class SpaceQuotaTest {
         assertThat(guard.isStalled()).isFalse();
     }
 
+    @Test
+    void anInstallationMayUseAGapInsideTheFiles() {
+        use(900);
+        assertThat(guard.hasRoomToInstall()).isTrue();
+        use(950);
+        volume.reusable = 50;
+        assertThat(guard.hasRoomToInstall()).isFalse();
+        volume.hasGap = true;
+        assertThat(guard.hasRoomToInstall()).isTrue();
+        volume.reusable = 49;
+        assertThat(guard.hasRoomToInstall()).isFalse();
+    }
+
     /** A volume whose usage the test sets. */
     private static final class Volume implements StorageSpace {
         private long stored;
         private long others;
         private long reusable;
+        private boolean hasGap;
         private boolean waiting;
         private long indexBytes;
         private long deletionBytes;
@@ -296,6 +310,11 @@ class SpaceQuotaTest {
         @Override
         public Usage usage() {
             return new Usage(CAPACITY - stored - others, reusable, 0);
+        }
+
+        @Override
+        public boolean hasRoomInsideFiles() {
+            return hasGap;
         }
 
         @Override

@@ -157,6 +157,14 @@ class DriverMutationTest {
                         4));
     }
 
+    /** Defects that show only if a transfer ends in the middle. */
+    static Stream<Defect> transferDefects() {
+        return Stream.of(new Defect(
+                "the next snapshot continues an abandoned one",
+                new Patch("replica/ApplyLoop.java", "installer.abandon();\n        snapshot", "snapshot"),
+                1));
+    }
+
     @BeforeAll
     static void muteNodeLog() {
         NodeLog.mute();
@@ -189,6 +197,12 @@ class DriverMutationTest {
     @MethodSource("housekeepingDefects")
     void findsDefectOfHousekeeping(Defect defect) {
         requireFound(defect, HousekeepingRun.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("transferDefects")
+    void findsDefectOfATransfer(Defect defect) {
+        requireFound(defect, TransferRun.class);
     }
 
     private static void requireFound(Defect defect, Class<? extends BiFunction<Long, Boolean, Outcome>> kind) {

@@ -24,7 +24,8 @@ class DriverPatchesTest {
                                 DriverMutationTest.defects(),
                                 DriverMutationTest.churnDefects(),
                                 DriverMutationTest.slowDefects(),
-                                DriverMutationTest.housekeepingDefects())
+                                DriverMutationTest.housekeepingDefects(),
+                                DriverMutationTest.transferDefects())
                         .flatMap(defects -> defects))
                 .allSatisfy(defect -> assertThat(PatchedCore.patchedTexts(List.of(defect.patch())))
                         .isNotEmpty());

@@ -70,6 +70,15 @@ class DriverSimulationTest {
         assertThat(statistics.events).containsEntry("membership changes", 12 * statistics.runs);
     }
 
+    @Test
+    void everySeedHoldsWithAFaultDuringALargeSnapshot() {
+        String property = "simulation.transfer";
+        LongStream seeds = Seeds.of(property, Tier.size(1, 3) * TransferRun.CASES, 0);
+        Statistics statistics = runSeeds(classes.runs(TransferRun.class), property, seeds);
+
+        assertThat(statistics.installs).isGreaterThanOrEqualTo(statistics.runs);
+    }
+
     private static Statistics runSeeds(BiFunction<Long, Boolean, Outcome> run, String property, LongStream seeds) {
         Statistics statistics = new Statistics();
         Long single = Long.getLong(property + ".seed");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that damaged state blocks are detected and never served, and that the log stays usable. */
@@ -32,6 +33,10 @@ class DamagedStateTest {
     private static final int STEPS = 700;
     private static final int TRIALS = Tier.size(40, 200);
     private static final byte[] FIRST = {};
+
+    /** Writes to the file after 1.5 MiB of unsaved changes. */
+    private static final StorageOptions LITTLE_MEMORY =
+            new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, 1, StorageListener.NONE, System::nanoTime);
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final List<String> damagedLogs = new ArrayList<>();
@@ -188,6 +193,62 @@ class DamagedStateTest {
                     .hasValueSatisfying(damage -> assertThat(damage.applied()).isEqualTo(slots));
             assertThat(storage.state().size()).isZero();
         }
+    }
+
+    /** The damage may have interrupted a change, which the writes of the installation would save. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "100, true"})
+    void anInstallationGivesUpADamagedStateWhenItWritesToTheFile(int values, boolean givenUp) {
+        try (NodeStorage storage = openWithLittleMemory();
+                StateInstall install = storage.install()) {
+            List<Integer> copies = copiesOfAValue();
+            copies.forEach(at -> disk.damage(StoreFile.NAME, at));
+            storage.scrub(_ -> {});
+            assertThat(storage.stateDamage()).isPresent();
+            copies.forEach(at -> disk.damage(StoreFile.NAME, at)); // flips the bits back
+            addLargeValues(install, values);
+        }
+        try (NodeStorage storage = open(disk)) {
+            assertThat(storage.stateDamage().isPresent()).isEqualTo(givenUp);
+        }
+    }
+
+    /** The error may be temporary, and the transfer may never be complete. */
+    @Test
+    void anAbandonedInstallationKeepsAStateThatCouldNotBeLoaded() {
+        try (NodeStorage storage = DataDirectory.openUnloaded(disk, () -> {}, LITTLE_MEMORY, SafeFileStore::new)) {
+            disk.setHook(new SimulatedDisk.Hook() {
+                @Override
+                public void before(SimulatedDisk.Operation operation, String file) {}
+
+                @Override
+                public void beforeRead(String file) throws IOException {
+                    throw new IOException("Input/output error");
+                }
+            });
+            storage.load(() -> false);
+            disk.setHook((_, _) -> {});
+            assertThat(storage.stateDamage()).isPresent();
+            try (StateInstall install = storage.install()) {
+                addLargeValues(install, 100);
+            }
+            storage.checkpointLog().join();
+        }
+        try (NodeStorage storage = open(disk)) {
+            assertThat(storage.stateDamage()).isEmpty();
+            assertComplete(storage);
+        }
+    }
+
+    private static void addLargeValues(StateInstall install, int count) {
+        install.state().expectRevisionOrder(0);
+        for (int key = 1; key <= count; key++) {
+            install.state().add(new byte[] {(byte) key}, Workload.version(key, new byte[30_000]));
+        }
+    }
+
+    private NodeStorage openWithLittleMemory() {
+        return DataDirectory.open(disk, () -> {}, LITTLE_MEMORY, SafeFileStore::new);
     }
 
     /** Returns the offsets of all copies of an old version's value. A block is rewritten until it is full. */

@@ -96,6 +96,82 @@ class InstallTest {
         return Oracle.violations(storage, new Oracle.Acknowledged(STEPS, applied, 0, skipped));
     }
 
+    /** These checkpoints also contain a part of the new state. */
+    @Test
+    void crashDuringAnInstallationLeavesACheckpointOfTheChangingState() {
+        long oldSlot = Workload.firstSlot(APPLIED_STEPS + 1) - 1;
+        long lastSlot = Workload.firstSlot(STEPS + 1) - 1;
+        try (NodeStorage storage = written(disk);
+                StateInstall install = storage.install()) {
+            Random random = new Random(1);
+            disk.setHook((_, _) -> images.addAll(List.of(disk.copy(), disk.afterPowerLoss(random))));
+            install.state().expectRevisionOrder(0);
+            for (long slot = oldSlot + 1; slot <= lastSlot; slot++) {
+                install.state().add(new byte[] {(byte) slot}, Workload.version(slot, new byte[10_000]));
+                Workload.apply(slot, storage.state());
+                if (slot % 4 == 0) {
+                    storage.checkpoint(slot).join();
+                }
+            }
+            disk.setHook((_, _) -> {});
+            assertThat(generationsIn(disk)).containsExactly(0L, 1L);
+        }
+        Set<Long> found = new HashSet<>();
+        for (SimulatedDisk image : images) {
+            try (NodeStorage storage = open(image)) {
+                long applied = Workload.applied(storage.state());
+                found.add(applied);
+                assertThat(violationsIn(storage, 0, applied)).isEmpty();
+                storage.checkpoint(applied).join();
+            }
+            assertThat(generationsIn(image)).containsExactly(0L);
+        }
+        assertThat(found).contains(oldSlot).hasSizeGreaterThan(3);
+    }
+
+    /** A chunk of the current state at the end of the file keeps it from shrinking. */
+    @Test
+    void theNextInstallationFitsIntoTheGapOfAnAbandonedOne() {
+        written(disk).close();
+        StorageOptions options = new StorageOptions(StorageOptions.MIN_SEGMENT_BYTES, 1, 1, StorageListener.NONE);
+        try (NodeStorage storage = DataDirectory.open(disk, () -> {}, options, SafeFileStore::new)) {
+            long slot = storage.log().lastSlot();
+            try (StateInstall install = storage.install()) {
+                install.state().expectRevisionOrder(0);
+                for (int revision = 1; revision <= 100; revision++) {
+                    install.state().add(new byte[1], Workload.version(revision, new byte[100_000]));
+                }
+            }
+            Workload.applyAll(storage);
+            storage.checkpoint(slot).join();
+            assertThat(storage.space().hasRoomInsideFiles()).isFalse();
+            for (int i = 0; i < 3 * StoreFile.VERSIONS_TO_KEEP; i++) {
+                storage.checkpoint(slot).join();
+            }
+
+            int size = disk.content(StoreFile.NAME).length;
+            int revision = 0;
+            try (StateInstall install = storage.install()) {
+                install.state().expectRevisionOrder(0);
+                while (storage.space().hasRoomInsideFiles()) {
+                    install.state().add(new byte[1], Workload.version(++revision, new byte[100_000]));
+                }
+                storage.checkpoint(slot).join();
+            }
+            assertThat(revision).isGreaterThan(30);
+            assertThat(disk.content(StoreFile.NAME).length).isLessThanOrEqualTo(size);
+        }
+    }
+
+    @Test
+    void aStartDeletesTheSnapshotThatAnOlderReleaseWasReceiving() throws IOException {
+        written(disk).close();
+        disk.open("incoming.snapshot", Disk.Access.CREATE).close();
+        open(disk).close();
+
+        assertThat(disk.list()).doesNotContain("incoming.snapshot");
+    }
+
     /** The caller stops an installation whose last step would fill the volume. */
     @Test
     void anInstallationThatIsStoppedInItsLastStepLeavesTheOldState() {

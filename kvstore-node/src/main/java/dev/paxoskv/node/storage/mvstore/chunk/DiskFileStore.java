@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.zip.ZipOutputStream;
 import org.h2.mvstore.DataUtils;
@@ -138,6 +140,24 @@ public class DiskFileStore extends RandomAccessStore {
             used += (long) chunk.len * BLOCK_BYTES;
         }
         return Math.max(0, size() - used);
+    }
+
+    /** The largest free space between two chunks, in bytes. Thread-safe, but inexact while a commit places its chunk. */
+    public final long largestGap() {
+        SortedMap<Long, Long> ends = new TreeMap<>();
+        for (SFChunk chunk : getChunks().values()) {
+            long block = chunk.block;
+            if (block > 0 && block < size() / BLOCK_BYTES) { // otherwise it is not in the file yet
+                ends.put(block, block + chunk.len);
+            }
+        }
+        long largest = 0;
+        long end = 0;
+        for (Map.Entry<Long, Long> chunk : ends.entrySet()) {
+            largest = Math.max(largest, chunk.getKey() - end);
+            end = chunk.getValue();
+        }
+        return largest * BLOCK_BYTES;
     }
 
     /** The space that later commits can use, inside the file and on the volume; 0 if the volume cannot be read. */
