@@ -2,7 +2,6 @@ package dev.paxoskv.node.replica;
 
 import dev.paxoskv.node.replica.peers.PeerNetwork;
 import dev.paxoskv.node.replica.space.SpaceQuota;
-import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -10,7 +9,6 @@ import java.util.function.LongSupplier;
  * The dependencies of a replica.
  *
  * @param network its connections to other members
- * @param directory for a temporary file while it fetches a snapshot
  * @param random returns random 64-bit numbers
  * @param space knows whether there is space for more data
  * @param onFailure receives the reason, once, if the replica cannot continue
@@ -18,7 +16,6 @@ import java.util.function.LongSupplier;
  */
 public record ReplicaDependencies(
         PeerNetwork network,
-        Path directory,
         LongSupplier random,
         SpaceQuota space,
         Consumer<String> onFailure,

@@ -302,7 +302,6 @@ final class ClusterMember implements RenewalBackup {
                 config.name(),
                 new ReplicaDependencies(
                         started,
-                        config.dataDirectory(),
                         random::nextLong,
                         space,
                         onFailure,

@@ -43,7 +43,6 @@ final class SingleNode implements AutoCloseable {
                 "founder",
                 new ReplicaDependencies(
                         new NoPeers(),
-                        directory,
                         random::nextLong,
                         new SpaceQuota(storage.space(), () -> 0, SpaceLimits.NONE, System::nanoTime),
                         failures::add,

@@ -129,7 +129,6 @@ final class LocalReplicas implements AutoCloseable {
                 "n" + index,
                 new ReplicaDependencies(
                         new Network(storage.member()),
-                        directory.resolve("n" + index),
                         this::nextRandom,
                         space(storage),
                         failures::add,

@@ -53,8 +53,7 @@ public final class ChurnRun implements BiFunction<Long, Boolean, Outcome> {
         SeededRandom dice = new SeededRandom(seed);
         Plan plan = Plan.of(dice.split());
         Scheduler scheduler = new Scheduler(new SplittableRandom(dice.any()), plan.preemption());
-        Cluster cluster =
-                new Cluster(scheduler, dice.split(), plan, SPARES, DriverRun.directory(), traced ? notes : null);
+        Cluster cluster = new Cluster(scheduler, dice.split(), plan, SPARES, traced ? notes : null);
         Run run = new Run(cluster, dice.split(), demotes);
         String oracle = "";
         String seen = "";

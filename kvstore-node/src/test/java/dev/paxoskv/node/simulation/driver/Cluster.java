@@ -5,7 +5,6 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.Replica;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.Violation;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,6 @@ final class Cluster {
 
     private final Scheduler scheduler;
     private final Plan plan;
-    private final Path directory;
     private final @Nullable List<String> notes;
     private final List<Host> hosts = new ArrayList<>();
     private final List<List<Link>> links = new ArrayList<>();
@@ -43,19 +41,11 @@ final class Cluster {
      * Creates a formed cluster whose nodes do not run yet.
      *
      * @param spares the number of hosts that are no members yet
-     * @param directory the directory for downloaded snapshots
      * @param notes receives a readable trace, or null
      */
-    Cluster(
-            Scheduler scheduler,
-            SeededRandom dice,
-            Plan plan,
-            int spares,
-            Path directory,
-            @Nullable List<String> notes) {
+    Cluster(Scheduler scheduler, SeededRandom dice, Plan plan, int spares, @Nullable List<String> notes) {
         this.scheduler = scheduler;
         this.plan = plan;
-        this.directory = directory;
         this.notes = notes;
         List<FormedVolumes.Formed> volumes = FormedVolumes.of(NODES, spares);
         Jdk.use(scheduler);
@@ -75,10 +65,6 @@ final class Cluster {
 
     Plan plan() {
         return plan;
-    }
-
-    Path directory() {
-        return directory;
     }
 
     Statistics statistics() {

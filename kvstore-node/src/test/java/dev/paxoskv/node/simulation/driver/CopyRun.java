@@ -39,7 +39,7 @@ public final class CopyRun implements BiFunction<Long, Boolean, Outcome> {
         SeededRandom dice = new SeededRandom(seed);
         Plan plan = Plan.of(dice.split());
         Scheduler scheduler = new Scheduler(new SplittableRandom(dice.any()), plan.preemption());
-        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, DriverRun.directory(), traced ? notes : null);
+        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, traced ? notes : null);
         Run run = new Run(cluster, dice);
         String oracle = "";
         String seen = "";

@@ -4,18 +4,13 @@ import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
 
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.Violation;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates three real nodes with one seed. First, faults of all kinds occur while clients read and write. Then two nodes
@@ -29,8 +24,6 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
     /** The maximum time until the third node catches up. */
     private static final long CATCH_UP_NANOS = 60 * SECOND;
 
-    private static @Nullable Path directory;
-
     /** Creates a run. */
     public DriverRun() {}
 
@@ -40,7 +33,7 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
         SeededRandom dice = new SeededRandom(seed);
         Plan plan = Plan.of(dice.split());
         Scheduler scheduler = new Scheduler(new SplittableRandom(dice.any()), plan.preemption());
-        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, directory(), traced ? notes : null);
+        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, traced ? notes : null);
         Clients clients = new Clients(cluster, dice.split());
         String oracle = "";
         String seen = "";
@@ -70,17 +63,6 @@ public final class DriverRun implements BiFunction<Long, Boolean, Outcome> {
         StringWriter text = new StringWriter();
         thrown.printStackTrace(new PrintWriter(text));
         return text.toString();
-    }
-
-    static synchronized Path directory() {
-        if (directory == null) {
-            try {
-                directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "driver-simulation");
-            } catch (IOException impossible) {
-                throw new UncheckedIOException(impossible);
-            }
-        }
-        return directory;
     }
 
     private record Run(Cluster cluster, Timeline timeline, Clients clients, SeededRandom dice) {

@@ -57,7 +57,7 @@ public final class FloodRun implements BiFunction<Long, Boolean, Outcome> {
                 0,
                 0);
         Scheduler scheduler = new Scheduler(new SplittableRandom(dice.any()), plan.preemption());
-        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, DriverRun.directory(), null);
+        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, null);
         Timeline timeline = new Timeline(cluster);
         cluster.hosts().forEach(host -> cluster.linksOf(host).forEach(Link::reset));
         cluster.hosts().forEach(Host::start);

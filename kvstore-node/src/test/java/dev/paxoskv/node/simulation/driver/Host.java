@@ -26,7 +26,6 @@ import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.storage.mvstore.SimulatedVolume;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -158,7 +157,6 @@ final class Host {
                     "n" + index,
                     new ReplicaDependencies(
                             new Network(storage.log()),
-                            directory(),
                             scheduler::nextRandom,
                             guard,
                             reason -> failed(own, reason),
@@ -198,10 +196,6 @@ final class Host {
         if (!disk.hasEverFailed()) {
             cluster.violated("damage", what);
         }
-    }
-
-    private Path directory() {
-        return cluster.directory().resolve("n" + index);
     }
 
     /** Handles a fatal error that the node reports: its process ends, and a new one starts. */

@@ -61,7 +61,7 @@ public final class HousekeepingRun implements BiFunction<Long, Boolean, Outcome>
                 0,
                 0);
         Scheduler scheduler = new Scheduler(new SplittableRandom(dice.any()), plan.preemption());
-        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, DriverRun.directory(), traced ? notes : null);
+        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, traced ? notes : null);
         Clients clients = new Clients(cluster, dice.split());
         String oracle = "";
         String seen = "";

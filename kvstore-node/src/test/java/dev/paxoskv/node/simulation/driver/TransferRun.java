@@ -51,7 +51,7 @@ public final class TransferRun implements BiFunction<Long, Boolean, Outcome> {
         SpaceLimits space = new SpaceLimits(Long.MAX_VALUE, 1 << 20);
         Plan plan = new Plan(options, space, 0.01, SECOND / 500, SECOND / 1000, 1, 4, VALUE_BYTES, 2 * SECOND, 0, 1);
         Scheduler scheduler = new Scheduler(new SplittableRandom(dice.any()), plan.preemption());
-        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, DriverRun.directory(), traced ? notes : null);
+        Cluster cluster = new Cluster(scheduler, dice.split(), plan, 0, traced ? notes : null);
         Clients clients = new Clients(cluster, dice.split());
         String oracle = "";
         String seen = "";
