@@ -14,6 +14,7 @@ import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotReader;
 import dev.paxoskv.node.storage.LargeValues;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -203,7 +204,7 @@ final class SnapshotFetcher implements Worker.Task {
                     lastNanos = nanoTime.getAsLong(); // the applier is slow, and not the sender
                     continue;
                 }
-                byte[] frame = pull.next(POLL);
+                ByteBuffer frame = pull.next(POLL);
                 if (frame != null) {
                     pass(transfer, frame);
                     lastNanos = nanoTime.getAsLong();
@@ -218,8 +219,8 @@ final class SnapshotFetcher implements Worker.Task {
     }
 
     /** Verifies a frame, and passes it to the applier. */
-    private void pass(Transfer transfer, byte[] frame) throws SnapshotPullException {
-        LargeValues.requireHeapFor(frame.length);
+    private void pass(Transfer transfer, ByteBuffer frame) throws SnapshotPullException {
+        LargeValues.requireHeapFor(frame.remaining());
         DecodedFrame decoded = transfer.decoder.decode(frame);
         requireUsable(transfer.reader.header());
         transfer.pipe.add(decoded);

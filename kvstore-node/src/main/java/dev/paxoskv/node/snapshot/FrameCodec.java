@@ -34,8 +34,8 @@ final class FrameCodec {
     }
 
     /** Returns the length of the content for this envelope. */
-    static int contentLength(byte[] envelope, long index) {
-        int length = ByteBuffer.wrap(envelope).getInt();
+    static int contentLength(ByteBuffer envelope, long index) {
+        int length = envelope.getInt(0);
         if (length < 0 || length > Frame.MAX_BYTES - ENVELOPE_BYTES) {
             throw damaged(index, "a length of " + length + " bytes");
         }
@@ -43,14 +43,16 @@ final class FrameCodec {
     }
 
     /** Returns the verified content of a frame. The header's frame belongs to capture 0. */
-    static ByteBuffer unwrap(long capture, long index, Section expected, byte[] frame) {
-        if (frame.length < ENVELOPE_BYTES || frame.length - ENVELOPE_BYTES != contentLength(frame, index)) {
-            throw damaged(index, frame.length + " bytes, which does not match its length");
+    static ByteBuffer unwrap(long capture, long index, Section expected, ByteBuffer bytes) {
+        ByteBuffer frame = bytes.slice();
+        int size = frame.limit();
+        if (size < ENVELOPE_BYTES || size - ENVELOPE_BYTES != contentLength(frame, index)) {
+            throw damaged(index, size + " bytes, which does not match its length");
         }
-        byte code = frame[Integer.BYTES];
-        ByteBuffer content = ByteBuffer.wrap(frame, ENVELOPE_BYTES, frame.length - ENVELOPE_BYTES);
+        byte code = frame.get(Integer.BYTES);
+        ByteBuffer content = frame.position(ENVELOPE_BYTES);
         int checksum = checksum(capture, index, code, new Rope(List.of(content)));
-        if (checksum != ByteBuffer.wrap(frame).getInt(CHECKSUM_AT)) {
+        if (checksum != frame.getInt(CHECKSUM_AT)) {
             throw damaged(index, "a wrong checksum");
         }
         if (code != expected.code()) {

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.snapshot;
 
 import dev.paxoskv.node.statemachine.store.Version;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,10 +21,10 @@ public final class FrameDecoder {
      *
      * @throws SnapshotException if it is damaged or a different one; none of its content is ever returned
      */
-    public DecodedFrame decode(byte[] frame) {
+    public DecodedFrame decode(ByteBuffer frame) {
         try {
             reader.accept(frame);
-            return new DecodedFrame(List.copyOf(calls), frame.length, reader.isComplete());
+            return new DecodedFrame(List.copyOf(calls), frame.remaining(), reader.isComplete());
         } finally {
             calls.clear();
         }

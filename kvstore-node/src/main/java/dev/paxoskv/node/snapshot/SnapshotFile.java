@@ -2,6 +2,7 @@ package dev.paxoskv.node.snapshot;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -58,8 +59,8 @@ public final class SnapshotFile {
         if (index == 0) {
             requireSnapshot(envelope);
         }
-        return fill(
-                Arrays.copyOf(envelope, envelope.length + FrameCodec.contentLength(envelope, index)), envelope.length);
+        int length = FrameCodec.contentLength(ByteBuffer.wrap(envelope), index);
+        return fill(Arrays.copyOf(envelope, envelope.length + length), envelope.length);
     }
 
     /** Checks the file type before it uses the length, which is an arbitrary number in other files. */

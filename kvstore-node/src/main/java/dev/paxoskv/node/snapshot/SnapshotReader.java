@@ -2,6 +2,7 @@ package dev.paxoskv.node.snapshot;
 
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.Version;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,11 @@ public final class SnapshotReader {
      *     checksum was correct and the content was not
      */
     public void accept(byte[] frame) {
+        accept(ByteBuffer.wrap(frame));
+    }
+
+    /** The same for the remaining bytes of a buffer. The sink gets copies, so the caller may reuse the buffer. */
+    public void accept(ByteBuffer frame) {
         long capture = header == null ? 0 : header.capture();
         FrameInput in = new FrameInput(
                 FrameCodec.unwrap(capture, position.index(), position.section(), frame), position.index());

@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -22,23 +23,23 @@ import org.jspecify.annotations.Nullable;
  * A download of a snapshot, over a connection of its own, so that it does not delay other messages. The number of waiting
  * frames is limited by the number of requested ones.
  */
-final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<SnapshotRequest, byte[]> {
+final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<SnapshotRequest, ByteBuffer> {
     /** Maximum number of frames in flight. */
     private static final int AHEAD = 4;
 
     private static final int MESSAGE_OVERHEAD_BYTES = 64;
 
-    private static final MethodDescriptor<SnapshotRequest, byte[]> PULL = PeerGrpc.getPullSnapshotMethod().toBuilder(
-                    PeerGrpc.getPullSnapshotMethod().getRequestMarshaller(), new FrameMarshaller())
-            .build();
-
     private final ManagedChannel channel;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    private final FrameMarshaller marshaller = new FrameMarshaller();
     private @Nullable ClientCallStreamObserver<SnapshotRequest> call;
+
+    /** The frame that the receiving thread has taken last, and may still read. */
+    private @Nullable ByteBuffer taken;
 
     /** The received frames. */
     private sealed interface Event {
-        record Arrived(byte[] frame) implements Event {}
+        record Arrived(ByteBuffer frame) implements Event {}
 
         record Ended(SnapshotPullException why) implements Event {}
     }
@@ -56,7 +57,10 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
             throw new SnapshotPullException(false, address + " is not a valid address: " + unusable.getMessage());
         }
         IncomingSnapshot begun = new IncomingSnapshot(channel);
-        ClientCalls.asyncServerStreamingCall(channel.newCall(PULL, CallOptions.DEFAULT), request, begun);
+        MethodDescriptor<SnapshotRequest, ByteBuffer> pull = PeerGrpc.getPullSnapshotMethod().toBuilder(
+                        PeerGrpc.getPullSnapshotMethod().getRequestMarshaller(), begun.marshaller)
+                .build();
+        ClientCalls.asyncServerStreamingCall(channel.newCall(pull, CallOptions.DEFAULT), request, begun);
         return begun;
     }
 
@@ -69,7 +73,7 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
     // --- network thread ---
 
     @Override
-    public void onNext(byte[] frame) {
+    public void onNext(ByteBuffer frame) {
         events.add(new Event.Arrived(frame));
     }
 
@@ -89,14 +93,19 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
     // --- receiving thread ---
 
     @Override
-    public byte @Nullable [] next(Duration patience) throws SnapshotPullException, InterruptedException {
+    public @Nullable ByteBuffer next(Duration patience) throws SnapshotPullException, InterruptedException {
+        if (taken != null) {
+            marshaller.recycle(taken);
+            taken = null;
+        }
         Event event = events.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
         return switch (event) {
             case null -> null;
-            case Event.Arrived(byte[] frame) -> {
+            case Event.Arrived(ByteBuffer frame) -> {
                 if (call != null) {
                     call.request(1);
                 }
+                taken = frame;
                 yield frame;
             }
             case Event.Ended(SnapshotPullException why) -> {

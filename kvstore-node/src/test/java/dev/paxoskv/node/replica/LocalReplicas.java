@@ -20,6 +20,7 @@ import dev.paxoskv.node.storage.NodeStorage;
 import dev.paxoskv.node.storage.StorageEngines;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -223,7 +224,7 @@ final class LocalReplicas implements AutoCloseable {
         }
 
         @Override
-        public byte[] next(Duration patience) throws SnapshotPullException {
+        public ByteBuffer next(Duration patience) throws SnapshotPullException {
             if (!frames.test(position.index())) {
                 throw new SnapshotPullException(true, "the connection broke");
             }
@@ -233,7 +234,7 @@ final class LocalReplicas implements AutoCloseable {
                 bytes[bytes.length - 1] ^= 1;
             }
             position = frame.next();
-            return bytes;
+            return ByteBuffer.wrap(bytes);
         }
 
         private Frame read() throws SnapshotPullException {

@@ -28,10 +28,14 @@ import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.tls.NodeTls;
 import dev.paxoskv.node.tls.TestCertificates;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -64,6 +68,25 @@ class PeerSnapshotTest {
             assertThat(reader.isComplete()).isTrue();
             assertThat(reader.entries()).isEqualTo(KEYS);
             source.closed.await();
+        }
+    }
+
+    @Test
+    void receivesAllFramesInAFewArrays() throws Exception {
+        try (TestNode sender = new TestNode(1, OPTIONS);
+                TestNode receiver = new TestNode(2, OPTIONS)) {
+            connected(sender, receiver);
+            SnapshotReader reader = new SnapshotReader(SnapshotSink.NONE);
+            Set<byte[]> arrays = Collections.newSetFromMap(new IdentityHashMap<>());
+            try (SnapshotPull pull = pull(sender, receiver, 0, FramePosition.START)) {
+                while (!reader.isComplete()) {
+                    ByteBuffer frame = Objects.requireNonNull(pull.next(TestNode.PATIENCE));
+                    arrays.add(frame.array());
+                    reader.accept(frame);
+                }
+            }
+            assertThat(reader.position().index()).isGreaterThan(30);
+            assertThat(arrays).as("four requested frames, and the one in use").hasSizeLessThanOrEqualTo(5);
         }
     }
 

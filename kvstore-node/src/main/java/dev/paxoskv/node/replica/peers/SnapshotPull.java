@@ -1,5 +1,6 @@
 package dev.paxoskv.node.replica.peers;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +14,11 @@ public interface SnapshotPull extends AutoCloseable {
      * Returns the next frame, unverified.
      *
      * @param patience the timeout
-     * @return the frame; null after the timeout
+     * @return the frame, which the next call may overwrite; null after the timeout
      * @throws SnapshotPullException if no more frames will arrive
      * @throws InterruptedException if the thread is interrupted
      */
-    byte @Nullable [] next(Duration patience) throws SnapshotPullException, InterruptedException;
+    @Nullable ByteBuffer next(Duration patience) throws SnapshotPullException, InterruptedException;
 
     /** Cancels the transfer. */
     @Override

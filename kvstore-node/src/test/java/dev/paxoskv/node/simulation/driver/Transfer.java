@@ -6,8 +6,10 @@ import dev.paxoskv.node.replica.peers.SnapshotPullException;
 import dev.paxoskv.node.snapshot.Frame;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.snapshot.FrameSource;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ final class Transfer implements SnapshotPull {
     private final Replica sender;
     private final Link link;
     private final Deque<byte[]> frames = new ArrayDeque<>();
+    private byte[] taken = {};
     private @Nullable String ended;
     private boolean closed;
 
@@ -57,7 +60,8 @@ final class Transfer implements SnapshotPull {
     }
 
     @Override
-    public byte @Nullable [] next(Duration patience) throws SnapshotPullException {
+    public @Nullable ByteBuffer next(Duration patience) throws SnapshotPullException {
+        Arrays.fill(taken, (byte) 0); // the transport reuses it
         long end = scheduler.now() + patience.toNanos();
         while (frames.isEmpty() && scheduler.now() < end) {
             if (from.replica() != sender) {
@@ -68,7 +72,11 @@ final class Transfer implements SnapshotPull {
             }
             scheduler.sleep(POLL_NANOS);
         }
-        return frames.poll();
+        if (frames.isEmpty()) {
+            return null;
+        }
+        taken = frames.remove();
+        return ByteBuffer.wrap(taken);
     }
 
     @Override
