@@ -6,6 +6,7 @@ import dev.paxoskv.node.browse.Search;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.Author;
+import dev.paxoskv.node.statemachine.EntryEncoding;
 import dev.paxoskv.node.statemachine.RangeTail;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
@@ -29,7 +30,7 @@ import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
-import dev.paxoskv.node.statemachine.store.VersionInfo;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
-import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,28 +184,43 @@ public final class KeyValues {
     public record SplitRange<T>(T head, @Nullable RangeRest rest) {}
 
     /**
+     * The further entries of a reply. Do not ask for a piece after the last one.
+     *
+     * @param bytes the size of their keys and values
+     * @param encodedBytes their size in the answer
+     */
+    public record RangeRest(Parts<RangePart> pieces, long bytes, long encodedBytes) {}
+
+    /**
      * Like {@link #range}, but leaves most of a large range for later if the request {@linkplain RequestContext#allowPieces allows}
      * that.
-     *
-     * @param encodedSize returns the size of an entry in the answer
      */
     public <T> CompletableFuture<SplitRange<T>> splitRange(
             RequestContext request,
             Range range,
             Consistency consistency,
             Function<RangeReply, T> encoder,
-            ToIntBiFunction<byte[], VersionInfo> encodedSize) {
+            EntryEncoding encoding) {
         if (isSmall(range) || !request.takesPieces()) {
             return range(request, range, consistency, reply -> new SplitRange<>(encoder.apply(reply), null));
         }
         return read(request, range, consistency, view -> {
             try (ReadView.Hold _ = view.hold()) {
-                RangeTail tail = new RangeTail(encodedSize);
+                RangeTail tail = new RangeTail(encoding);
                 T head = encoder.apply(
                         StoreException.unlessFailed(Meter.sent(request, view.range(range, tail)), RangeReply.class));
-                return new SplitRange<>(head, tail.entries() == 0 ? null : new RangeRest(access, request, view, tail));
+                return new SplitRange<>(head, tail.entries() == 0 ? null : rest(request, view, range, tail));
             }
         });
+    }
+
+    private RangeRest rest(RequestContext request, ReadView view, Range range, RangeTail tail) {
+        request.sent(tail.bytes(), tail.entries());
+        RangeParts parts = new RangeParts(request, view, range, tail);
+        return new RangeRest(
+                Parts.ofMessage(access, request, parts::nextPiece, view.hold()::close),
+                tail.bytes(),
+                tail.encodedBytes());
     }
 
     /** Executes a transaction. Outside a session, one that only reads skips the log, and is encoded like a {@link #range}. */
@@ -221,22 +236,25 @@ public final class KeyValues {
                 : sessions.write(request, admit(txn), TxnReply.class).thenApply(encoder);
     }
 
-    /** Reads a range in the order of its keys, in parts that all have the same revision. */
-    public CompletableFuture<Parts<RangePart>> stream(RequestContext request, Range range, Consistency consistency) {
+    /** Reads a range in the order of its keys, in parts of one revision. Do not ask for a part after the last one. */
+    public CompletableFuture<Parts<RangePart>> stream(
+            RequestContext request, Range range, Consistency consistency, EntryEncoding encoding) {
         validate(range);
         access.counts(request, range);
         return access.open(request, consistency, view -> {
-            RangeParts parts = new RangeParts(request, view, range);
-            return new Parts<>(access, request, parts::next, parts::close);
+            RangeParts parts = new RangeParts(request, view, range, new RangeTail(encoding));
+            return new Parts<>(access, request, parts::nextMessage, view.hold()::close);
         });
     }
 
     /**
-     * A part of a range.
+     * A part of a range. Its entries are either in the reply or encoded.
      *
-     * @param reply has the count, and whether there are more keys than the limit, only in the last part
+     * @param reply has the count, and whether there are more keys than the limit, only in the last part of a stream
+     * @param encoded if the request {@linkplain RequestContext#allowPieces allows pieces}, the next part can overwrite it
+     * @param readsAhead whether the next part may be read as soon as this one is sent, before the client has read it
      */
-    public record RangePart(RangeReply reply, boolean last) {}
+    public record RangePart(RangeReply reply, ByteBuffer encoded, boolean last, boolean readsAhead) {}
 
     /** Reads the beginning of a range with a limit. Unlike {@link #range}, it does not count the keys beyond it. */
     public <T> CompletableFuture<T> page(

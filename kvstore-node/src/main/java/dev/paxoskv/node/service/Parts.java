@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * A large answer. The adapter asks for the next part when its client has read the last one, so only one part is in memory, or
- * two with {@link ReadAhead}. The answer keeps a state of the store until it is closed, or the scope of its request ends.
+ * two if it reads ahead. The answer keeps a state of the store until it is closed, or the scope of its request ends.
  * Thread-safe.
  *
  * @param <T> the type of a part
@@ -19,7 +19,7 @@ public final class Parts<T> implements AutoCloseable {
     private final Source<T> source;
     private final Runnable release;
     private volatile Supplier<CompletableFuture<Optional<T>>> parts = this::readInTurn;
-    private volatile boolean begun;
+    private volatile ReadTurn.Kind kind = ReadTurn.Kind.FIRST_PART;
     private int readers;
     private boolean closed;
 
@@ -59,15 +59,23 @@ public final class Parts<T> implements AutoCloseable {
         return answer;
     }
 
+    /** Creates the pieces of a message that has begun, and that has room for all of them. */
+    static <T> Parts<T> ofMessage(
+            Access access, RequestContext request, Supplier<Optional<T>> source, Runnable release) {
+        Parts<T> answer = new Parts<>(access, request, _ -> source.get(), release);
+        answer.kind = ReadTurn.Kind.PIECE;
+        return answer;
+    }
+
     /** Reads the next part on the threads for long reads; empty after the last one. One call at a time. */
     public CompletableFuture<Optional<T>> next() {
         return parts.get();
     }
 
     private CompletableFuture<Optional<T>> readInTurn() {
-        boolean admitted = begun;
-        begun = true;
-        return access.part(request, admitted ? ReadTurn.Kind.NEXT_PART : ReadTurn.Kind.FIRST_PART, this::read);
+        ReadTurn.Kind turn = kind;
+        kind = turn == ReadTurn.Kind.FIRST_PART ? ReadTurn.Kind.NEXT_PART : turn;
+        return access.part(request, turn, this::read);
     }
 
     private Optional<T> read(LongPredicate reserve) {

@@ -20,7 +20,6 @@ public final class RangePage {
     private byte[] next;
     private long left;
     private boolean more = true;
-    private boolean scans;
 
     RangePage(RequestContext request, ReadView view, Range range) {
         this.request = request;
@@ -30,18 +29,8 @@ public final class RangePage {
         left = range.limit() > 0 ? range.limit() : Long.MAX_VALUE;
     }
 
-    /**
-     * Returns a page that continues at the same key, and does not move this one.
-     *
-     * @param isLong whether the range has turned out to be too long for the cache
-     */
-    RangePage copy(boolean isLong) {
-        RangePage copy = new RangePage(request, view, range);
-        copy.next = next;
-        copy.left = left;
-        copy.more = more;
-        copy.scans = isLong;
-        return copy;
+    static int entriesAtOnce(Range range) {
+        return range.keysOnly() ? KEYS_AT_ONCE : ENTRIES_AT_ONCE;
     }
 
     /** The revision that is read. */
@@ -51,7 +40,11 @@ public final class RangePage {
 
     /** The number of keys that were not read yet, regardless of the limit. */
     public long count() {
-        return StoreException.unlessFailed(view.range(rest().withCountOnly()), RangeReply.class)
+        return count(view, rest());
+    }
+
+    static long count(ReadView view, Range keys) {
+        return StoreException.unlessFailed(view.range(keys.withCountOnly()), RangeReply.class)
                 .count();
     }
 
@@ -62,27 +55,16 @@ public final class RangePage {
 
     /** Reads some more keys. */
     public List<KeyValue> next() {
-        return next(Long.MAX_VALUE, Long.MAX_VALUE);
-    }
-
-    /** Reads at least one key, and keeps none after those that have enough bytes. */
-    List<KeyValue> next(long mostKeys, long enoughBytes) {
-        long keys = Math.min(left, mostKeys);
-        Range some = range.keysOnly()
-                ? rest().withLimit(Math.min(keys, KEYS_AT_ONCE)).withKeysOnly()
-                : rest().withLimit(Math.min(keys, ENTRIES_AT_ONCE));
-        RangeReply reply = StoreException.unlessFailed(scans ? view.scanPage(some) : view.page(some), RangeReply.class);
-        int kept = 0;
-        for (long bytes = 0; kept < reply.kvs().size() && bytes < enoughBytes; kept++) {
-            KeyValue entry = Meter.sent(request, reply.kvs().get(kept));
-            bytes += entry.key().length + entry.value().length;
+        Range some = rest().withLimit(Math.min(left, entriesAtOnce(range)));
+        RangeReply reply =
+                StoreException.unlessFailed(view.page(range.keysOnly() ? some.withKeysOnly() : some), RangeReply.class);
+        List<KeyValue> entries = Meter.sent(request, reply).kvs();
+        if (!entries.isEmpty()) {
+            next = Keys.successor(entries.getLast().key());
         }
-        if (kept > 0) {
-            next = Keys.successor(reply.kvs().get(kept - 1).key());
-        }
-        left -= kept;
-        more = reply.more() || kept < reply.kvs().size();
-        return reply.kvs().subList(0, kept);
+        left -= entries.size();
+        more = reply.more();
+        return entries;
     }
 
     /** The key at which the next page starts; empty if the range has ended. */

@@ -38,7 +38,7 @@ final class ReadTurn<T> extends Turn implements Runnable {
         FIRST_PART,
         /** Is never rejected, because its answer has begun. */
         NEXT_PART,
-        /** The same for a {@link RangeRest}. It holds room, so it must not wait for the limits of its class. */
+        /** The same for a piece of a message. It holds room, so it must not wait for the limits of its class. */
         PIECE
     }
 
@@ -126,7 +126,7 @@ final class ReadTurn<T> extends Turn implements Runnable {
             LongPredicate reserve = size -> reserve(size, unsent);
             T result = read.apply(reserve);
             bytes = Math.max(0, request.sentBytes() - before);
-            RangeRest rest = result instanceof KeyValues.SplitRange<?> split ? split.rest() : null;
+            KeyValues.RangeRest rest = result instanceof KeyValues.SplitRange<?> split ? split.rest() : null;
             unread = rest == null ? 0 : rest.bytes(); // its pieces pay for their own work
 
             if (isPart()
@@ -134,7 +134,7 @@ final class ReadTurn<T> extends Turn implements Runnable {
                     : reserve.test(result instanceof byte[] encoded ? encoded.length : request.answerBytes())) {
                 answer.complete(result);
             } else if (rest != null) {
-                rest.close();
+                rest.pieces().close();
             }
         } catch (RuntimeException | Error failure) {
             answer.completeExceptionally(

@@ -98,7 +98,7 @@ public final class RequestContext {
         return this;
     }
 
-    /** Says that the transport of a call with a scope can send a message while it is being made. */
+    /** Says that the transport of a call with a scope copies each message or piece of one before it returns. */
     public void allowPieces() {
         takesPieces = true;
     }
@@ -330,6 +330,10 @@ public final class RequestContext {
 
     void waited(long nanos) {
         waitedNanos += nanos;
+    }
+
+    long waitedNanos() {
+        return waitedNanos;
     }
 
     @Nullable Operation operation() {

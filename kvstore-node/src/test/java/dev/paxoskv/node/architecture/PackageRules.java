@@ -34,7 +34,7 @@ final class PackageRules {
 
     /** What a service returns after it has checked the permission, and classes with only functions on data. */
     private static final Set<String> HANDED_TO_ADAPTERS =
-            Set.of("Watcher", "KeyChange", "Quota", "VersionCursor", "RangeTail", "Keys");
+            Set.of("Watcher", "KeyChange", "Quota", "VersionCursor", "EntryEncoding", "Keys");
 
     /** The methods of the JDK, Netty and Vert.x that repeat a task. */
     private static final Set<String> REPEATING =

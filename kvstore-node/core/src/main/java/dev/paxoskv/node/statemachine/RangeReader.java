@@ -43,7 +43,6 @@ final class RangeReader {
     private final long compactRevision;
     private final CommandBudget budget;
     private @Nullable RangeTail tail;
-    private boolean scans;
 
     /**
      * Creates a reader of the current state of {@code view}.
@@ -61,12 +60,6 @@ final class RangeReader {
     /** Leaves most entries of a large range to an empty tail, unless they are sorted or filtered. */
     RangeReader withTail(RangeTail empty) {
         tail = empty;
-        return this;
-    }
-
-    /** Reads values as a part of a long scan: see {@link VersionCursor#copyValue}. */
-    RangeReader scanning() {
-        scans = true;
         return this;
     }
 
@@ -160,7 +153,9 @@ final class RangeReader {
                 return failure(ErrorCode.TOO_MANY_KEYS);
             }
             if (passes(range, cursor)) {
-                KeyValue entry = entryAt(cursor, keysOnly);
+                KeyValue entry = keysOnly
+                        ? KeyValue.of(cursor.key(), cursor.info())
+                        : KeyValue.of(cursor.key(), cursor.version());
                 if (!budget.take(entry)) {
                     return failure(ErrorCode.REPLY_TOO_LARGE);
                 }
@@ -179,24 +174,10 @@ final class RangeReader {
         return count < 0 ? failure(ErrorCode.TOO_MANY_KEYS) : finish(range, entries, count);
     }
 
-    private KeyValue entryAt(VersionCursor cursor, boolean keysOnly) {
-        if (keysOnly) {
-            return KeyValue.of(cursor.key(), cursor.info());
-        }
-        if (!scans) {
-            return KeyValue.of(cursor.key(), cursor.version());
-        }
-        VersionInfo info = cursor.info();
-        byte[] value = new byte[info.valueBytes()];
-        cursor.copyValue(value, 0);
-        return new KeyValue(
-                cursor.key(), value, info.createRevision(), info.modRevision(), info.version(), info.lease());
-    }
-
     /** Continues {@link #readKeys} from the key at the cursor, with the same limits, but reads no values. */
     private Reply readWithTail(
             Range range, StateView at, KeyRange keys, List<KeyValue> head, VersionCursor cursor, RangeTail rest) {
-        rest.begin(at.range(cursor.key(), keys.to()), range.keysOnly());
+        rest.begin(at, new KeyRange(cursor.key(), keys.to()), range.keysOnly(), 0);
         long wanted = entriesToRead(range);
         long found = head.size();
         boolean left = true;
@@ -218,9 +199,7 @@ final class RangeReader {
         }
         if (rest.encodedBytes()
                 < LEAST_TAIL_FACTOR * head.stream().mapToLong(ReplySize::of).sum()) {
-            while (rest.next()) {
-                head.add(entryAt(rest.cursor(), range.keysOnly()));
-            }
+            head.addAll(rest.read(Long.MAX_VALUE));
         }
         return new RangeReply(revision, head, count, found == wanted);
     }

@@ -300,9 +300,23 @@ public final class ReadView {
         return range(range, reader(), false);
     }
 
-    /** The same for a page of a long scan, whose values need not enter a cache. */
-    public Reply scanPage(Range range) {
-        return range(range, reader().scanning(), false);
+    /**
+     * Leaves all entries of a range to an empty tail, in the order of their keys and without a limit for their size. Returns the
+     * error if the range cannot be read. Requires an open {@link #hold()}.
+     */
+    public @Nullable ErrorCode scan(Range range, RangeTail tail) {
+        ErrorCode error = check(range);
+        if (error == null) {
+            error = RangeReader.checkRevision(range.revision(), revision, compactRevision);
+        }
+        if (error == null) {
+            tail.begin(
+                    range.revision() <= 0 ? view : at(range.revision()),
+                    KeyRange.of(range.key(), range.rangeEnd()),
+                    range.keysOnly(),
+                    range.limit() > 0 ? range.limit() : Long.MAX_VALUE);
+        }
+        return error;
     }
 
     private RangeReader reader() {

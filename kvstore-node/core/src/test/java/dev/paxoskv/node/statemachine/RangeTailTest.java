@@ -8,6 +8,8 @@ import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.VersionCursor;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +23,17 @@ class RangeTailTest {
     private final RangeTail tail = newTail();
 
     private static RangeTail newTail() {
-        return new RangeTail((_, info) -> info.valueBytes());
+        return new RangeTail(new EntryEncoding() {
+            @Override
+            public int size(byte[] key, VersionInfo info) {
+                return info.valueBytes();
+            }
+
+            @Override
+            public void write(VersionCursor entry, VersionInfo info, byte[] target, int at) {
+                entry.copyValue(target, at);
+            }
+        });
     }
 
     @BeforeEach

@@ -26,6 +26,9 @@ final class Call<T> {
     private final EventLoop loop;
     private final Rejections rejections;
 
+    /** Only for the event loop. */
+    private @Nullable StreamedAnswer<?, T> streamed;
+
     /** Create it while the call starts, because callbacks for client events can only be registered then. */
     Call(StreamObserver<T> observer, Recorder recorder, EventLoop loop, Rejections rejections) {
         this.rejections = rejections;
@@ -33,6 +36,7 @@ final class Call<T> {
         this.loop = loop;
         request = EtcdApi.request().on(loop, loop.timer()).measuredBy(recorder);
         this.observer.setOnCancelHandler(this::canceled);
+        this.observer.setOnReadyHandler(this::ready);
     }
 
     /** Calls a service, and sends the message that it completes with. The thread that has the message also encodes it. */
@@ -52,22 +56,45 @@ final class Call<T> {
 
     /** Starts the work when the event loop has read all requests that have arrived, so that the node gets them together. */
     void answerInBatch(Function<RequestContext, CompletableFuture<T>> work) {
-        loop.afterReading(() -> answer(work));
+        runInBatch(work, this::send);
     }
 
-    /** The same, with a function that creates the message. */
-    <V> void answerInBatch(Function<RequestContext, CompletableFuture<V>> work, Function<V, T> message) {
-        loop.afterReading(() -> answer(work, message));
+    /** The same, but passes the result on to a step that answers. */
+    <V> void runInBatch(Function<RequestContext, CompletableFuture<V>> work, Consumer<V> next) {
+        loop.afterReading(() -> run(work, next));
     }
 
     /** Calls a service, and sends its parts as fast as the client reads. */
     <P> void stream(Function<RequestContext, CompletableFuture<StreamedAnswer.Source<P, T>>> work) {
-        StreamedAnswer<P, T> answer =
-                new StreamedAnswer<>(observer, this, request.scope().child(), loop);
-        run(work, answer::send);
+        run(work, this::sendParts);
     }
 
-    private <V> void run(Function<RequestContext, CompletableFuture<V>> work, Consumer<V> next) {
+    /** Sends a first message, and then the parts as fast as the client reads. */
+    void stream(T first, StreamedAnswer.Source<?, T> rest) {
+        if (!request.isCanceled()) {
+            observer.onNext(first);
+        }
+        sendParts(rest);
+    }
+
+    private void sendParts(StreamedAnswer.Source<?, T> source) {
+        loop.execute(() -> {
+            streamed = new StreamedAnswer<>(observer, this, source, request.scope(), loop);
+            if (request.isCanceled()) {
+                streamed.stop();
+            }
+            ready();
+        });
+    }
+
+    private void ready() {
+        if (streamed != null) {
+            streamed.continueWhenReady();
+        }
+    }
+
+    /** Calls a service, and passes its result on to a step that answers. */
+    <V> void run(Function<RequestContext, CompletableFuture<V>> work, Consumer<V> next) {
         if (request.isCanceled()) {
             return;
         }
@@ -91,22 +118,18 @@ final class Call<T> {
         }
     }
 
-    private void send(T message) {
+    /** Sends the only message of the response. */
+    void send(T message) {
         if (request.isCanceled()) {
             return;
         }
-        if (message instanceof PiecewiseMessage pieces) {
-            var _ = pieces.taken().whenComplete((_, failure) -> finish(pieces, failure, _ -> complete()));
-            observer.onNext(message);
+        request.ended(Outcome.OK);
+        if (request.mayHaveTakenEffect()) {
+            ExecutedWrite.answer(observer, message);
         } else {
-            request.ended(Outcome.OK);
-            if (request.mayHaveTakenEffect()) {
-                ExecutedWrite.answer(observer, message);
-            } else {
-                observer.onNext(message);
-            }
-            observer.onCompleted();
+            observer.onNext(message);
         }
+        observer.onCompleted();
     }
 
     /** Completes a response whose parts were already sent. */
@@ -116,9 +139,12 @@ final class Call<T> {
     }
 
     /** The client has canceled the call. */
-    void canceled() {
+    private void canceled() {
         request.ended(Outcome.CANCELED);
         request.cancel();
+        if (streamed != null) {
+            streamed.stop();
+        }
     }
 
     void fail(Throwable failure) {

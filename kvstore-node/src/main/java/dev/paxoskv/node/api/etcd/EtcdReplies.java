@@ -34,14 +34,8 @@ final class EtcdReplies {
     /** Only the last part of a range has the header, the count and whether there are more keys. */
     RangeStreamResponse part(KeyValues.RangePart part) {
         RangeResponse all = range(part.reply());
-        return RangeStreamResponse.newBuilder()
-                .setRangeResponse(
-                        part.last()
-                                ? all
-                                : RangeResponse.newBuilder()
-                                        .addAllKvs(all.getKvsList())
-                                        .build())
-                .build();
+        return RangeEncoding.message(
+                part.last() ? all : all.toBuilder().clearHeader().build(), part.encoded());
     }
 
     PutResponse put(Reply reply) {

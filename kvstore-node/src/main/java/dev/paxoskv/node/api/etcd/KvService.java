@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
+import com.google.protobuf.ByteString;
 import dev.paxoskv.etcd.CompactionRequest;
 import dev.paxoskv.etcd.CompactionResponse;
 import dev.paxoskv.etcd.DeleteRangeRequest;
@@ -14,8 +15,10 @@ import dev.paxoskv.etcd.TxnRequest;
 import dev.paxoskv.etcd.TxnResponse;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.KeyValues;
+import dev.paxoskv.node.service.KeyValues.RangePart;
+import dev.paxoskv.node.service.KeyValues.RangeRest;
 import dev.paxoskv.node.service.Maintenance;
-import dev.paxoskv.node.service.RangeRest;
+import dev.paxoskv.node.service.Parts;
 import dev.paxoskv.node.service.RequestContext;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -23,7 +26,9 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** etcd's service {@code KV}. */
 final class KvService extends KVGrpc.KVImplBase {
@@ -75,30 +80,44 @@ final class KvService extends KVGrpc.KVImplBase {
     public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
         @SuppressWarnings("unchecked") // only a transport that knows pieces gets them
         StreamObserver<Object> ofEitherKind = (StreamObserver<Object>) (StreamObserver<?>) observer;
+        Call<Object> call = ranges.begin(ofEitherKind);
         read(
-                ranges.begin(ofEitherKind),
+                call,
                 request.getSerializable(),
                 context -> keyValues.splitRange(
                         context,
                         EtcdRequests.range(request),
                         consistency(request.getSerializable()),
                         reply -> new Handoff<>(replies.range(reply)),
-                        RangePieces::entrySize),
-                KvService::message);
+                        RangeEncoding.ENTRIES),
+                range -> send(call, range.head().take(), range.rest()));
     }
 
-    private static Object message(KeyValues.SplitRange<Handoff<RangeResponse>> range) {
-        RangeResponse head = range.head().take();
-        RangeRest rest = range.rest();
-        return rest == null ? head : new RangePieces(head, rest);
+    private static void send(Call<Object> call, RangeResponse head, @Nullable RangeRest rest) {
+        if (rest == null) {
+            call.send(head);
+            return;
+        }
+        ByteString end = RangeEncoding.end(head);
+        call.stream(
+                RangeEncoding.start(head, rest.encodedBytes()),
+                source(rest.pieces(), part -> RangeEncoding.piece(part, end)));
+    }
+
+    private static <T> StreamedAnswer.Source<RangePart, T> source(
+            Parts<RangePart> parts, Function<RangePart, T> message) {
+        return new StreamedAnswer.Source<>(parts, message, RangePart::last, RangePart::readsAhead);
     }
 
     /** Like {@link #range}, but in parts. Kubernetes uses it for lists. */
     @Override
     public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
         streams.begin(observer).stream(context -> keyValues.stream(
-                        context, EtcdRequests.rangeInKeyOrder(request), consistency(request.getSerializable()))
-                .thenApply(parts -> new StreamedAnswer.Source<>(parts, replies::part)));
+                        context,
+                        EtcdRequests.rangeInKeyOrder(request),
+                        consistency(request.getSerializable()),
+                        RangeEncoding.ENTRIES)
+                .thenApply(parts -> source(parts, replies::part)));
     }
 
     @Override
@@ -119,15 +138,16 @@ final class KvService extends KVGrpc.KVImplBase {
     public void txn(TxnRequest request, StreamObserver<TxnResponse> observer) {
 
         boolean stale = EtcdRequests.isSerializable(request);
+        Call<TxnResponse> call = txns.begin(observer);
         read(
-                txns.begin(observer),
+                call,
                 stale,
                 context -> keyValues.txn(
                         context,
                         EtcdRequests.txn(request),
                         consistency(stale),
                         reply -> new Handoff<>(replies.txn(reply))),
-                Handoff::take);
+                reply -> call.send(reply.take()));
     }
 
     /** The data is always deleted in the background, whether or not the client asks to wait for it. */
@@ -139,12 +159,12 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     /** A stale read waits for nothing, so it gains nothing from a batch. */
-    private static <V, T> void read(
-            Call<T> call, boolean stale, Function<RequestContext, CompletableFuture<V>> work, Function<V, T> message) {
+    private static <V> void read(
+            Call<?> call, boolean stale, Function<RequestContext, CompletableFuture<V>> work, Consumer<V> next) {
         if (stale) {
-            call.answer(work, message);
+            call.run(work, next);
         } else {
-            call.answerInBatch(work, message);
+            call.runInBatch(work, next);
         }
     }
 

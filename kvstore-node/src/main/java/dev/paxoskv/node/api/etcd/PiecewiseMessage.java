@@ -1,23 +1,21 @@
 package dev.paxoskv.node.api.etcd;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
-/** A large answer that is encoded while it is sent. It passes the interceptors in the place of its protobuf message. */
-public interface PiecewiseMessage {
-    /** Returns the encoded size of a message of either kind. */
+/** The steps of a large answer that is encoded while it is sent. They pass the interceptors in the place of its protobuf message. */
+public sealed interface PiecewiseMessage {
+    /** Returns the encoded size of a message of either kind. The start of one in pieces counts for all of them. */
     static int sizeOf(Object message) {
-        return message instanceof MessageLite whole ? whole.getSerializedSize() : ((PiecewiseMessage) message).size();
+        if (message instanceof MessageLite whole) {
+            return whole.getSerializedSize();
+        }
+        return message instanceof Start start ? start.size() : 0;
     }
 
-    /** The size of all pieces. */
-    int size();
+    /** The size of the whole message, and its first bytes. */
+    record Start(int size, byte[] head) implements PiecewiseMessage {}
 
-    /** Encodes the next piece from the start of this array, or of a new one if it is too small. One call at a time. */
-    CompletableFuture<ByteBuffer> next(byte[] reused);
-
-    /** The transport completes this when it has all pieces, or with the failure of one. The service then closes the call. */
-    CompletableFuture<@Nullable Void> taken();
+    /** Further bytes, for a call that is ready. The transport copies them at once, because their array is used again. */
+    record Piece(ByteString bytes) implements PiecewiseMessage {}
 }

@@ -105,7 +105,9 @@ public final class CountedCalls<Q, A> implements ServerCallHandler<Q, A> {
 
         @Override
         public void sendMessage(A message) {
-            metrics.sent(PiecewiseMessage.sizeOf(message));
+            if (!(message instanceof PiecewiseMessage.Piece)) {
+                metrics.sent(PiecewiseMessage.sizeOf(message));
+            }
             super.sendMessage(message);
         }
 

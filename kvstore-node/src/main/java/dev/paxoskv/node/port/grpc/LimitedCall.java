@@ -96,6 +96,9 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         identified = request.in(memory);
         if (kind != CallKind.SHORT) {
             guard(request);
+            if (PiecewiseCall.isOfGrpcServer(this)) {
+                request.allowPieces();
+            }
         } else if (PiecewiseCall.carries(this)) {
             request.within(work).allowPieces();
         }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.port.grpc;
 
-import com.google.protobuf.MessageLite;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.node.admission.CallAttributes;
 import dev.paxoskv.node.admission.ClientConnection;
@@ -20,6 +19,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Stream;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,9 @@ public final class PiecewiseCall<Q, A> extends SimpleForwardingServerCall<Q, A> 
     private final int stream;
     private @Nullable Metadata heldHeaders;
     private @Nullable A heldMessage;
-    private boolean hasPieces;
+    private volatile boolean hasPieces;
+    private volatile @Nullable PieceWriter writer;
+    private Listener<Q> service = new Listener<>() {};
 
     /** Only for the event loop. */
     private @Nullable Scope sending;
@@ -71,13 +73,21 @@ public final class PiecewiseCall<Q, A> extends SimpleForwardingServerCall<Q, A> 
                 unary.toBuilder()
                         .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                         .build(),
-                (call, headers) -> method.getServerCallHandler().startCall(new PiecewiseCall<>(call, unary), headers));
+                (call, headers) -> {
+                    PiecewiseCall<Q, A> piecewise = new PiecewiseCall<>(call, unary);
+                    piecewise.service = method.getServerCallHandler().startCall(piecewise, headers);
+                    return piecewise.service;
+                });
     }
 
     /** Whether an intercepted call ends in this class. */
     static boolean carries(ServerCall<?, ?> call) {
-        return METHOD.equals(call.getMethodDescriptor().getFullMethodName())
-                && call.getAttributes().get(CallAttributes.OWN_TRANSPORT) != null;
+        return METHOD.equals(call.getMethodDescriptor().getFullMethodName()) && isOfGrpcServer(call);
+    }
+
+    /** gRPC's own server copies a message before {@code sendMessage} returns, unlike the bridge of the HTTP port. */
+    static boolean isOfGrpcServer(ServerCall<?, ?> call) {
+        return call.getAttributes().get(CallAttributes.OWN_TRANSPORT) != null;
     }
 
     @Override
@@ -92,16 +102,25 @@ public final class PiecewiseCall<Q, A> extends SimpleForwardingServerCall<Q, A> 
 
     @Override
     public void sendMessage(A message) {
-        if (!(message instanceof MessageLite whole)) {
+        if (message instanceof PiecewiseMessage.Start start) {
             hasPieces = true;
             sendHeld();
-            connection.later(() -> start((PiecewiseMessage) message));
-            return;
+            connection.later(() -> start(start));
+        } else if (message instanceof PiecewiseMessage.Piece piece) {
+            Objects.requireNonNull(writer).write(piece.bytes());
+        } else {
+            heldMessage = message;
+            if (PiecewiseMessage.sizeOf(message) > SMALL_BYTES) {
+                sendHeld();
+            }
         }
-        heldMessage = message;
-        if (whole.getSerializedSize() > SMALL_BYTES) {
-            sendHeld();
-        }
+    }
+
+    /** Only the sender of pieces asks. */
+    @Override
+    public boolean isReady() {
+        PieceWriter pieces = writer;
+        return pieces != null && pieces.isReady();
     }
 
     private void sendHeld() {
@@ -115,7 +134,7 @@ public final class PiecewiseCall<Q, A> extends SimpleForwardingServerCall<Q, A> 
         }
     }
 
-    private void start(PiecewiseMessage message) {
+    private void start(PiecewiseMessage.Start message) {
         ChannelHandlerContext context = connection.http2();
         Http2Intake intake = connection.intake();
         Scope open = intake == null ? null : intake.scopeOf(stream);
@@ -123,12 +142,9 @@ public final class PiecewiseCall<Q, A> extends SimpleForwardingServerCall<Q, A> 
             Http2ConnectionHandler http2 = (Http2ConnectionHandler) context.handler();
             Sockets.limitUnsent(context.channel(), UNSENT_BYTES);
             sending = open.child();
-            new PieceSender(
-                            message,
-                            new DataFrames(context, http2, http2.connection().stream(stream)),
-                            context.channel(),
-                            sending)
-                    .start();
+            DataFrames frames = new DataFrames(context, http2, http2.connection().stream(stream));
+            writer = new PieceWriter(frames, context.channel(), sending, service::onReady);
+            writer.start(message);
         }
     }
 
@@ -154,7 +170,7 @@ public final class PiecewiseCall<Q, A> extends SimpleForwardingServerCall<Q, A> 
     }
 
     private record DataFrames(ChannelHandlerContext context, Http2ConnectionHandler http2, Http2Stream stream)
-            implements PieceSender.Output {
+            implements PieceWriter.Output {
         @Override
         public boolean hasHeaders() {
             return stream.isHeadersSent();

@@ -13,7 +13,6 @@ import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.Parts;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -22,6 +21,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -84,18 +84,21 @@ class RangeReadsTest {
     }
 
     @Test
-    void aStreamContinuesAfterALongPauseOfItsClient() {
+    void aStreamContinuesAfterALongPauseOfItsClient() throws IOException {
         LocalKeyValueService store = new LocalKeyValueService();
         fill(store, 40);
         Range all = Range.of(new byte[] {'k'}, new byte[] {'l'});
-        List<KeyValue> entries = new ArrayList<>();
+        List<Integer> sizes = new ArrayList<>();
         try (Parts<KeyValues.RangePart> parts = LocalServices.of(store).keyValues().stream(
-                        new RequestContext(), all, Consistency.STALE)
+                        new RequestContext(), all, Consistency.STALE, RangeEncoding.ENTRIES)
                 .join()) {
-            for (var part = parts.next().join();
-                    part.isPresent();
-                    part = parts.next().join()) {
-                entries.addAll(part.get().reply().kvs());
+            for (boolean last = false; !last; ) {
+                KeyValues.RangePart part = parts.next().join().orElseThrow();
+                last = part.last();
+                part.reply().kvs().forEach(entry -> sizes.add(entry.value().length));
+                RangeResponse.parseFrom(part.encoded())
+                        .getKvsList()
+                        .forEach(entry -> sizes.add(entry.getValue().size()));
                 for (int minute = 0; minute < 2; minute++) {
                     store.write(new Compact(store.write(Put.of("k9".getBytes(UTF_8), new byte[1]))
                                     .join()
@@ -105,7 +108,7 @@ class RangeReadsTest {
                 }
             }
         }
-        assertThat(entries).hasSize(40).allMatch(entry -> entry.value().length == VALUE_BYTES);
+        assertThat(sizes).hasSize(40).containsOnly(VALUE_BYTES);
         store.watches().close();
     }
 }

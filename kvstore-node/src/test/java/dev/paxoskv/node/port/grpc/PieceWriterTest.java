@@ -2,6 +2,8 @@ package dev.paxoskv.node.port.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.paxoskv.node.api.etcd.PiecewiseMessage;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.buffer.ByteBuf;
@@ -9,43 +11,31 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The test is both the message, whose pieces are the bytes 1 to 6, and the client. */
-class PieceSenderTest implements PiecewiseMessage, PieceSender.Output {
+/** The test is both the sender of the bytes 1 to 6, which it sends one by one from the same array, and the client. */
+class PieceWriterTest implements PieceWriter.Output {
     private static final String FRAMED = "0000000006010203040506";
 
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Scope scope = new Scope();
-    private final CompletableFuture<@Nullable Void> taken = new CompletableFuture<>();
+    private final PieceWriter writer = new PieceWriter(this, channel, scope, this::send);
     private final Queue<Runnable> unread = new ArrayDeque<>();
     private final StringBuilder received = new StringBuilder();
-    private int pieces;
-    private int arrays;
+    private final byte[] array = new byte[1];
+    private int pieces = 1;
 
-    @Override
-    public int size() {
-        return 6;
-    }
-
-    @Override
-    public CompletableFuture<ByteBuffer> next(byte[] reused) {
-        arrays += reused.length == 0 ? 1 : 0;
-        pieces++;
-        return CompletableFuture.completedFuture(
-                ByteBuffer.wrap(reused.length == 0 ? new byte[1] : reused).put(0, (byte) pieces));
-    }
-
-    @Override
-    public CompletableFuture<@Nullable Void> taken() {
-        return taken;
+    private void send() {
+        while (pieces < 6 && writer.isReady()) {
+            pieces++;
+            array[0] = (byte) pieces;
+            writer.write(UnsafeByteOperations.unsafeWrap(array));
+            array[0] = -1;
+        }
     }
 
     @Override
@@ -67,13 +57,14 @@ class PieceSenderTest implements PiecewiseMessage, PieceSender.Output {
     @BeforeEach
     void start() {
         channel.freezeTime();
-        new PieceSender(this, this, channel, scope).start();
+        writer.start(new PiecewiseMessage.Start(6, new byte[] {1}));
         pass(0);
     }
 
     private void pass(long nanos) {
         channel.advanceTimeBy(nanos, TimeUnit.NANOSECONDS);
         channel.runPendingTasks();
+        channel.runPendingTasks(); // those of the timers
     }
 
     private String readAll() {
@@ -85,26 +76,29 @@ class PieceSenderTest implements PiecewiseMessage, PieceSender.Output {
     }
 
     @Test
-    void twoArraysServeAClientThatReadsInTime() {
-        pass(PieceSender.PATIENCE.toNanos() - 1);
+    void aClientThatReadsInTimeGetsOnePieceAfterTheOther() {
+        pass(PieceWriter.PATIENCE.toNanos() - 1);
+        assertThat(writer.isReady()).isFalse();
+        unread.remove().run();
+        unread.remove().run();
+        pass(0);
         assertThat(pieces).isEqualTo(2);
         assertThat(readAll()).isEqualTo(FRAMED);
-        assertThat(arrays).isEqualTo(2);
-        assertThat(taken).isCompleted();
     }
 
     @Test
     void theRestIsBufferedForASlowClient() {
-        pass(PieceSender.PATIENCE.toNanos());
-        assertThat(taken).isCompleted();
+        pass(PieceWriter.PATIENCE.toNanos());
+        assertThat(pieces).isEqualTo(6);
         assertThat(readAll()).isEqualTo(FRAMED);
     }
 
     @Test
-    void nothingIsReadAfterTheEndOfTheStream() {
+    void nothingIsSentAfterTheEndOfTheStream() {
         scope.end();
-        pass(PieceSender.PATIENCE.toNanos());
-        assertThat(readAll()).isEqualTo("00000000060102");
-        assertThat(pieces).isEqualTo(2);
+        writer.write(ByteString.copyFrom(array));
+        pass(PieceWriter.PATIENCE.toNanos());
+        assertThat(readAll()).isEqualTo("000000000601");
+        assertThat(pieces).isEqualTo(1);
     }
 }
