@@ -1,5 +1,6 @@
 package dev.paxoskv.node.follow;
 
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.etcd.ApplyRevisionsRequest;
 import dev.paxoskv.etcd.FollowStatus;
 import dev.paxoskv.etcd.KVGrpc;
@@ -27,22 +28,18 @@ public final class FirstContact {
     private FirstContact() {}
 
     /** Wrong options end the command, but a node that is just starting does not. */
-    public static Source await(Store etcd, Target target, Duration timeout) throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
-        while (true) {
-            try {
-                Source source = with(etcd, target);
-                if (Stage.of(target.usableStatus()).isFollowing()) {
-                    var _ = source.revision();
-                }
-                return source;
-            } catch (StoreFailure failure) {
-                if (!failure.isTransient() || System.nanoTime() - end > 0) {
-                    throw failure;
-                }
-                Thread.sleep(RETRY);
-            }
+    public static Source await(Store etcd, Target target, Duration timeout) {
+        return RetryPolicy.fixed(RETRY)
+                .withTimeLimit(timeout)
+                .call(() -> reach(etcd, target), StoreFailure.class, StoreFailure::isTransient);
+    }
+
+    private static Source reach(Store etcd, Target target) {
+        Source source = with(etcd, target);
+        if (Stage.of(target.usableStatus()).isFollowing()) {
+            var _ = source.revision();
         }
+        return source;
     }
 
     /** Returns the etcd whose id the cluster has recorded, without a request to it. */

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.follow;
 
 import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.etcd.ClusterGrpc;
 import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.EtcdSurvey;
@@ -346,7 +347,8 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
     /** Giving up does not end the pause, so this tries for as long as a request may take. */
     @Override
     public boolean eventually(BooleanSupplier check) {
-        long end = System.nanoTime() + source.store().access().timeout().toNanos();
+        RetryPolicy retries =
+                RetryPolicy.fixed(RETRY).withTimeLimit(source.store().access().timeout());
         patience = isConnected ? FIRST_TRY : LONGEST_TRY;
         while (true) {
             try {
@@ -360,11 +362,11 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 return passed;
             } catch (FollowException | StoreFailure failure) {
                 signal.check();
-                if (System.nanoTime() - end > 0) {
+                if (!retries.mayRetry()) {
                     throw failure;
                 }
             }
-            TimeLimit.sleep(RETRY);
+            TimeLimit.sleep(retries.nextPause());
             patience = Duration.ofNanos(Math.min(2 * patience.toNanos(), LONGEST_TRY.toNanos()));
         }
     }

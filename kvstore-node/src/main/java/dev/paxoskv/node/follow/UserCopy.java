@@ -84,7 +84,7 @@ final class UserCopy {
                         + downloaded.roles().size() + " roles");
 
             } else if (snapshots.isResting()) {
-                pause();
+                TimeLimit.sleep(POLL);
             } else {
                 download(wanted);
             }
@@ -112,14 +112,5 @@ final class UserCopy {
         SortedMap<String, Account> users = new TreeMap<>();
         auth.users().forEach((name, user) -> users.put(name, new Account(user.password(), List.copyOf(user.roles()))));
         return new ReplaceUsers(source, new AuthVersion(auth.revision(), auth.isEnabled()), roles, users);
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(POLL);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new FollowException(Kind.FAILED, "interrupted");
-        }
     }
 }

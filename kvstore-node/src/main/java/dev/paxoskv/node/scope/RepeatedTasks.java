@@ -1,5 +1,6 @@
 package dev.paxoskv.node.scope;
 
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.input.Times;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ public class RepeatedTasks implements AutoCloseable {
     }
 
     private void loop(String what, Duration interval, Duration longestPause, Task task) throws InterruptedException {
-        Duration pause = interval;
+        RetryPolicy retries = RetryPolicy.exponential(interval, longestPause);
         IOException last = null;
         while (!ended.isDone()) {
             long start = System.nanoTime();
@@ -70,17 +70,16 @@ public class RepeatedTasks implements AutoCloseable {
                 if (errors.remove(what) != null) {
                     info("can " + what + " again");
                 }
-                pause = interval;
+                retries.reset();
                 Thread.sleep(more ? Duration.ZERO : interval.minusNanos(System.nanoTime() - start));
             } catch (IOException e) {
                 if (e.equals(last)) {
-                    pause = interval; // the task paces itself, and may get urgent work meanwhile
+                    retries.reset(); // the task paces itself, and may get urgent work meanwhile
                 } else {
                     failed(what, "cannot " + what + ": " + Causes.of(e));
                 }
                 last = e;
-                Thread.sleep(pause);
-                pause = Collections.min(List.of(pause.multipliedBy(2), longestPause));
+                Thread.sleep(retries.nextPause());
             }
         }
     }

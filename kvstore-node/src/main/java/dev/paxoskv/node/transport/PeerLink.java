@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.MemberSpace;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ final class PeerLink implements OutboundStream.Owner {
     private final TransportListener listener;
     private final OutboundQueue queue;
     private final FrameWriter frames;
-    private final Backoff backoff;
+    private final RetryPolicy backoff;
     private final LinkTimeouts timeouts;
     private final PeerRoute route = new PeerRoute();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -98,13 +98,7 @@ final class PeerLink implements OutboundStream.Owner {
         void connectionRefused(MemberId peer);
     }
 
-    PeerLink(
-            Peer peer,
-            Home home,
-            PeerChannels channels,
-            TransportOptions options,
-            TransportListener listener,
-            RandomGenerator random) {
+    PeerLink(Peer peer, Home home, PeerChannels channels, TransportOptions options, TransportListener listener) {
         this.peer = peer;
         this.home = home;
         this.channels = channels;
@@ -113,7 +107,8 @@ final class PeerLink implements OutboundStream.Owner {
         this.queue = new OutboundQueue(options.queueMessages(), options.queueBytes());
         this.frames = new FrameWriter(queue, options.frameBytes());
         this.timeouts = new LinkTimeouts(options);
-        this.backoff = new Backoff(options.minBackoff(), options.maxBackoff(), random);
+        this.backoff = RetryPolicy.exponential(options.minBackoff(), options.maxBackoff())
+                .withJitter();
     }
 
     // --- any thread ---
@@ -403,7 +398,7 @@ final class PeerLink implements OutboundStream.Owner {
                     peer.name(), peer.member(), target(), reason);
         }
         long failure = ++failures;
-        later(() -> retryAfter(failure), backoff.nextNanos());
+        later(() -> retryAfter(failure), backoff.nextPause().toNanos());
     }
 
     /** Skips a retry that an earlier attempt has overtaken, or each such attempt would add a series of retries. */

@@ -28,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +55,6 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
     private final PeerChannels channels;
     private final TransportOptions options;
     private final TransportListener listener;
-    private final SplittableRandom random = new SplittableRandom();
 
     private final PeerIdentities identities;
     private final KnownPeers known;
@@ -234,7 +232,7 @@ public final class PeerTransport implements PeerNetwork, RenewalBackup, PeerRepo
         for (Peer peer : known.peersOf(self.member()).values()) {
             PeerLink link = leaving.containsKey(peer.member()) ? null : links.get(peer.member());
             if (link == null) {
-                link = new PeerLink(peer, mine, channels, options, listener, random.split());
+                link = new PeerLink(peer, mine, channels, options, listener);
                 link.start();
             } else {
                 link.moveTo(peer);

@@ -333,6 +333,7 @@ final class PackageTable {
                             "service.auth",
                             "archive.encryption",
                             "cli")),
+            entry("dev.paxoskv.client.internal.retry.", Set.of("transport", "scope", "archive.s3", "follow", "cli")),
             entry("dev.paxoskv.client.internal.tls.", Set.of("service.auth", "config", "tls", "transport", "cli")),
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),

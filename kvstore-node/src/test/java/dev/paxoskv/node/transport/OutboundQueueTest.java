@@ -17,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class OutboundQueueTest {
@@ -127,26 +126,6 @@ class OutboundQueueTest {
                     .build()
                     .getSerializedSize();
             assertThat(OutboundQueue.size(message)).isGreaterThanOrEqualTo(onTheWire);
-        }
-    }
-
-    @Test
-    void backoffDoublesUpToLimitWithJitter() {
-        Backoff backoff = new Backoff(
-                java.time.Duration.ofNanos(100),
-                java.time.Duration.ofNanos(1000),
-                RandomGenerator.of("L64X128MixRandom"));
-        for (int round = 0; round < 100; round++) {
-            List<Long> pauses = new ArrayList<>();
-            for (int i = 0; i < 6; i++) {
-                pauses.add(backoff.nextNanos());
-            }
-            long ceiling = 100;
-            for (long pause : pauses) {
-                assertThat(pause).isBetween(ceiling / 2, ceiling);
-                ceiling = Math.min(1000, ceiling * 2);
-            }
-            backoff.reset();
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.paxoskv.client;
 
 import dev.paxoskv.client.error.UnavailableException;
-import dev.paxoskv.client.internal.http.Backoff;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.Daemons;
 import dev.paxoskv.client.internal.http.EventStream;
 import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.WatchMonitor;
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.WatchEvent;
@@ -132,7 +132,7 @@ public final class PrefixCopy implements AutoCloseable {
     }
 
     private void follow(EventStream first) {
-        Backoff backoff = new Backoff();
+        RetryPolicy retries = RetryPolicy.ofClient();
         for (boolean again = false; !closed; again = true) {
             try {
                 EventStream changes = again ? load() : first;
@@ -143,7 +143,7 @@ public final class PrefixCopy implements AutoCloseable {
             } catch (Error e) {
                 fail(new IllegalStateException("the copy has failed", e));
             }
-            if (!backoff.pause(Long.MAX_VALUE)) {
+            if (!retries.pause()) {
                 close();
             }
         }

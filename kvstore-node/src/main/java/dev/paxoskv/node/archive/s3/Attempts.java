@@ -1,5 +1,6 @@
 package dev.paxoskv.node.archive.s3;
 
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.function.Predicate;
  * <p>A socket has no timeout for writes. Each attempt therefore runs in a virtual thread, where an interrupt closes the socket.
  *
  * @param deadline the time for a request without a body; it doubles after each timeout, for slow networks
- * @param pause the unit of the pauses between attempts
+ * @param pause the pause after the second attempt; later ones double
  */
 record Attempts(Duration deadline, Duration pause) {
     static final Attempts USUAL = new Attempts(Duration.ofSeconds(15), Duration.ofSeconds(1));
@@ -31,27 +32,29 @@ record Attempts(Duration deadline, Duration pause) {
     <T> T run(long bytes, Callable<T> request, Predicate<Throwable> isTransient) throws IOException {
         long millis = deadline.toMillis() + deadline.toMillis() * bytes / BYTES_PER_DEADLINE;
         int timeouts = 0;
-        for (int attempt = 1; ; attempt++) {
+        RetryPolicy retries = RetryPolicy.exponential(pause, pause.multipliedBy(8))
+                .withImmediateFirstRetry()
+                .withMaxAttempts(MOST);
+        for (; !Thread.currentThread().isInterrupted(); retries.pause()) {
             FutureTask<T> task = new FutureTask<>(request);
             try {
-                Thread.sleep(pause.multipliedBy((1L << attempt) / 8)); // 0, 0, 1, 2, 4, 8
                 Thread.ofVirtual().name("s3-request").start(task);
                 return task.get(millis << timeouts, TimeUnit.MILLISECONDS);
             } catch (TimeoutException late) {
-                if (++timeouts == MOST_TIMEOUTS || attempt == MOST) {
-                    throw new IOException("S3 request timed out after " + attempt + " attempts", late);
+                if (++timeouts == MOST_TIMEOUTS || !retries.mayRetry()) {
+                    throw new IOException("S3 request timed out after " + retries.attempt() + " attempts", late);
                 }
             } catch (ExecutionException failed) {
-                if (attempt == MOST || failed.getCause() == null || !isTransient.test(failed.getCause())) {
+                if (!retries.mayRetry() || failed.getCause() == null || !isTransient.test(failed.getCause())) {
                     throw unwrap(failed);
                 }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("S3 request was interrupted");
             } finally {
                 task.cancel(true);
             }
         }
+        throw new InterruptedIOException("S3 request was interrupted");
     }
 
     private static IOException unwrap(ExecutionException failed) {

@@ -59,9 +59,6 @@ public final class BulkWrites {
     }
 
     private static void pauseOrFail(Waiting waiting, boolean passing, PaxosKvException failure) {
-        if (!passing || waiting.isOver()) {
-            throw CommandFailure.of(failure);
-        }
-        waiting.pause("waiting for the cluster: " + failure.getMessage());
+        waiting.pauseOrFail(passing, "waiting for the cluster: " + failure.getMessage(), CommandFailure.of(failure));
     }
 }

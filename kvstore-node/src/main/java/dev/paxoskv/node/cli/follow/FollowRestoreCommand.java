@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.follow;
 
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.node.archive.LocationException;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -19,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -77,17 +77,9 @@ final class FollowRestoreCommand implements Callable<Integer> {
 
     /** A network policy may admit a new pod only after a moment. */
     private EtcdSnapshot downloadPatiently(Store etcd) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                return etcd.atAnyMember(this::download);
-            } catch (StoreFailure failure) {
-                if (!failure.isTransient() || System.nanoTime() - end > 0) {
-                    throw failure;
-                }
-                LockSupport.parkNanos(RETRY.toNanos());
-            }
-        }
+        return RetryPolicy.fixed(RETRY)
+                .withTimeLimit(PATIENCE)
+                .call(() -> etcd.atAnyMember(this::download), StoreFailure.class, StoreFailure::isTransient);
     }
 
     private EtcdSnapshot download(StoreMember member) {

@@ -60,7 +60,7 @@ final class FollowRunCommand extends TargetCommand {
     }
 
     @Override
-    int run(Target target) throws InterruptedException {
+    int run(Target target) {
         requireSensible("--compare-interval", compareInterval);
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout())) {
             Source source = FirstContact.await(etcd, target, endpoints.timeout());

@@ -31,10 +31,10 @@ abstract class TargetCommand extends ClientCommand {
     }
 
     /** Returns the exit code. */
-    abstract int run(Target target) throws InterruptedException;
+    abstract int run(Target target);
 
     @Override
-    public final Integer call() throws InterruptedException {
+    public final Integer call() {
         try (Store cluster = Stores.of(endpoints)) {
             return run(new Target(cluster));
         }

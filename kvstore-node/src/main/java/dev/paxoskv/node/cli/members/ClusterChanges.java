@@ -135,12 +135,12 @@ final class ClusterChanges implements AutoCloseable {
                 return Optional.empty();
             }
         }
-        pauseOrFail(problem.isPassing(), problem.text(), problem.asException(true));
+        waiting.pauseOrFail(problem.isPassing(), problem.text(), problem.asException(true));
         return Optional.empty();
     }
 
     private Optional<Long> later(String what, PaxosKvException failure) {
-        pauseOrFail(true, what, failure);
+        waiting.pauseOrFail(true, what, failure);
         return Optional.empty();
     }
 
@@ -153,13 +153,6 @@ final class ClusterChanges implements AutoCloseable {
             return now.epoch();
         }
         throw problem.asException(true);
-    }
-
-    private void pauseOrFail(boolean passing, String what, PaxosKvException failure) {
-        if (!passing || !waits || waiting.isOver()) {
-            throw failure;
-        }
-        waiting.pause(what);
     }
 
     /** Waits until the configuration of this epoch is committed: it is in force, and its voters have all earlier entries. */
@@ -178,12 +171,9 @@ final class ClusterChanges implements AutoCloseable {
 
     /** Waits for a condition. Retries endpoints that do not answer. */
     void await(String what, Supplier<Boolean> condition) {
+        String timedOut = what + ": timed out; run 'paxoskv member list' to see the state";
         while (waits && !holds(condition)) {
-            if (waiting.isOver()) {
-                throw new CommandFailure(
-                        ExitCode.UNAVAILABLE, what + ": timed out; run 'paxoskv member list' to see the state");
-            }
-            waiting.pause(what);
+            waiting.pauseOrFail(true, what, new CommandFailure(ExitCode.UNAVAILABLE, timedOut));
         }
     }
 
@@ -211,18 +201,18 @@ final class ClusterChanges implements AutoCloseable {
             try {
                 answer = definiteAnswer(call);
             } catch (UnavailableException failure) {
-                pauseOrFail(true, "waiting for the cluster", failure);
+                waiting.pauseOrFail(true, "waiting for the cluster", failure);
                 continue;
             } catch (UnknownOutcomeException failure) {
                 // a retry is safe with a given target; without one it would transfer the leadership again
-                pauseOrFail(!targetId.isEmpty(), "no response; retrying", failure);
+                waiting.pauseOrFail(!targetId.isEmpty(), "no response; retrying", failure);
                 continue;
             }
             if (answer.isSuccess()) {
                 return;
             }
             Problem problem = Problem.of(answer);
-            pauseOrFail(problem.isPassing(), problem.text(), problem.asException(true));
+            waiting.pauseOrFail(problem.isPassing(), problem.text(), problem.asException(true));
         }
     }
 }

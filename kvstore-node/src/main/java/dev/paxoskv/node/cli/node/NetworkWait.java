@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.node;
 
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -25,11 +25,10 @@ public record NetworkWait(Duration limit, Consumer<String> warnings) {
 
     /** Repeats a check until it finds no problem, or the time is over. Returns the problem that remains. */
     public Optional<String> until(Supplier<Optional<String>> check) {
-        long end = System.nanoTime() + limit.toNanos();
+        RetryPolicy retries = RetryPolicy.fixed(INTERVAL).withTimeLimit(limit);
         Optional<String> problem = check.get();
         problem.ifPresent(text -> warnings.accept(text + "; trying again for " + limit.toSeconds() + " seconds"));
-        while (problem.isPresent() && end - System.nanoTime() > 0) {
-            LockSupport.parkNanos(INTERVAL.toNanos());
+        while (problem.isPresent() && retries.mayRetry() && retries.pause()) {
             problem = check.get();
         }
         return problem;

@@ -6,6 +6,7 @@ import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.StoreCalls;
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.node.archive.SnapshotOutput;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -54,9 +55,11 @@ final class SnapshotDownload {
     /** Downloads and verifies the snapshot. A failure to write is an {@link IOException}. */
     SnapshotFile.Verified run() throws IOException {
         Set<String> rejections = new LinkedHashSet<>();
+        RetryPolicy rounds = RetryPolicy.exponential(Duration.ofSeconds(1), Duration.ofSeconds(2))
+                .withImmediateFirstRetry()
+                .withMaxAttempts(ROUNDS);
         try (Http http = endpoints.http()) {
-            for (int round = 0; round == 0 || (connectionBroke && round < ROUNDS); round++) {
-                pauseBefore(round);
+            do {
                 for (URI endpoint : endpoints.addresses()) {
                     try {
                         return fetch(http, endpoint);
@@ -64,23 +67,17 @@ final class SnapshotDownload {
                         rejections.add(endpoint + ": " + reason.getMessage());
                     }
                 }
-            }
+                if (!connectionBroke || !rounds.mayRetry()) {
+                    throw new CommandFailure(
+                            ExitCode.UNAVAILABLE,
+                            "no endpoint delivered the snapshot\n  " + String.join("\n  ", rejections));
+                }
+                console.err()
+                        .println("warning: the download failed; starting attempt " + (rounds.attempt() + 1) + " of "
+                                + ROUNDS);
+            } while (rounds.pause());
         }
-        throw new CommandFailure(
-                ExitCode.UNAVAILABLE, "no endpoint delivered the snapshot\n  " + String.join("\n  ", rejections));
-    }
-
-    private void pauseBefore(int round) throws InterruptedIOException {
-        if (round == 0) {
-            return;
-        }
-        console.err().println("warning: the download failed; starting attempt " + (round + 1) + " of " + ROUNDS);
-        try {
-            Thread.sleep(Duration.ofSeconds(round - 1L));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the download was interrupted");
-        }
+        throw new InterruptedIOException("the download was interrupted");
     }
 
     private SnapshotFile.Verified fetch(Http http, URI endpoint) throws IOException, Broken {

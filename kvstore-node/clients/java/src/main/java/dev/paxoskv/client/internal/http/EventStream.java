@@ -3,6 +3,7 @@ package dev.paxoskv.client.internal.http;
 import dev.paxoskv.client.error.CompactedException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -28,7 +29,7 @@ public final class EventStream {
     private final WatchMonitor monitor;
     private final Listener listener;
     private int maxEventBytes = 1 << 30;
-    private Backoff backoff = new Backoff();
+    private final RetryPolicy retries = RetryPolicy.ofClient();
     private long last;
     private String cluster;
     private boolean persistent = true;
@@ -95,7 +96,7 @@ public final class EventStream {
             if (!served) {
                 reportOutage(rejections);
             }
-            backoff.pause(Long.MAX_VALUE);
+            retries.pause();
         }
     }
 
@@ -205,7 +206,7 @@ public final class EventStream {
                     return false;
                 }
                 last = event.id();
-                backoff = new Backoff();
+                retries.reset();
             }
             if (event.type().isEmpty()) {
                 monitor.changed(event.id());

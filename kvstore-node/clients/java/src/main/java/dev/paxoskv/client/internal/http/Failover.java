@@ -3,6 +3,7 @@ package dev.paxoskv.client.internal.http;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.error.UnknownOutcomeException;
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -108,9 +109,9 @@ final class Failover {
         if (mayHedge() && !client.routes().isSingle()) {
             return hedge(bound);
         }
-        Backoff backoff = new Backoff();
+        RetryPolicy retries = RetryPolicy.ofClient();
         Answer answer = round(bound, true);
-        while (answer == null && mayRetry() && backoff.pause(deadline.leftForRetries())) {
+        while (answer == null && mayRetry() && retries.pause(deadline.leftForRetries())) {
             answer = round(bound, false);
         }
         return answer;

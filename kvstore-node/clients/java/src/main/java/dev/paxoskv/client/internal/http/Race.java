@@ -1,5 +1,6 @@
 package dev.paxoskv.client.internal.http;
 
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ final class Race implements AutoCloseable {
     private final Map<Start, Future<?>> running = new LinkedHashMap<>();
     private final BlockingQueue<End> finished = new LinkedBlockingQueue<>();
     private final Set<Route> round = new HashSet<>();
-    private final Backoff backoff = new Backoff();
+    private final RetryPolicy retries = RetryPolicy.ofClient();
     private volatile long nextStart;
     private long lastStart;
     private boolean repeats;
@@ -86,7 +87,8 @@ final class Race implements AutoCloseable {
     }
 
     /** Returns the next attempt that ends, or null if there is none. At the deadline, all open attempts fail. */
-    @Nullable Attempt next() {
+    @Nullable
+    Attempt next() {
         nextStart = System.nanoTime();
         try {
             while (!client.isStopped() && deadline.left() > 0 && advance()) {
@@ -118,7 +120,7 @@ final class Race implements AutoCloseable {
         if (mayRepeat && !idle.isEmpty()) {
             round.clear();
             repeating = true;
-            nextStart = System.nanoTime() + Math.min(backoff.nextNanos(), deadline.leftForRetries());
+            nextStart = System.nanoTime() + Math.min(retries.nextPause().toNanos(), deadline.leftForRetries());
             return true;
         }
         nextStart = System.nanoTime() + stepNanos();

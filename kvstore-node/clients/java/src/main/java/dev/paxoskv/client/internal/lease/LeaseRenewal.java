@@ -3,10 +3,10 @@ package dev.paxoskv.client.internal.lease;
 import dev.paxoskv.client.error.LeaseLostException;
 import dev.paxoskv.client.error.NotFoundException;
 import dev.paxoskv.client.error.PaxosKvException;
-import dev.paxoskv.client.internal.http.Backoff;
 import dev.paxoskv.client.internal.http.Daemons;
 import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.client.internal.wire.LeaseWire;
 import dev.paxoskv.client.internal.wire.LockWire;
 import dev.paxoskv.client.model.TxnResult;
@@ -20,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,10 +145,10 @@ public final class LeaseRenewal implements AutoCloseable {
         try {
             while (isValid()) {
                 TimeUnit.NANOSECONDS.sleep(intervalNanos - (System.nanoTime() - sent));
-                Backoff backoff = new Backoff();
+                RetryPolicy retries = RetryPolicy.ofClient();
                 do {
                     sent = System.nanoTime();
-                } while (isValid() && !renew(sent) && backoff.pause(intervalNanos / 4));
+                } while (isValid() && !renew(sent) && retries.pause(intervalNanos / 4));
             }
         } catch (InterruptedException e) {
             // the end
@@ -274,14 +273,12 @@ public final class LeaseRenewal implements AutoCloseable {
     }
 
     private void sendRevocation(RestClient through, Duration time) {
-        long start = System.nanoTime();
-        LongSupplier left = () -> time.toNanos() - (System.nanoTime() - start);
+        RetryPolicy retries = RetryPolicy.ofClient().withTimeLimit(time);
         try {
-            Backoff backoff = new Backoff();
             boolean again = true;
-            while (again && left.getAsLong() > 0) {
-                again = mustRevokeAgain(through.hurried(time).within(Duration.ofNanos(left.getAsLong())))
-                        && backoff.pause(left.getAsLong());
+            while (again && retries.mayRetry()) {
+                again = mustRevokeAgain(through.hurried(time).within(Duration.ofNanos(retries.nanosLeft())))
+                        && retries.pause();
             }
         } catch (RuntimeException e) {
             // the renewal has stopped

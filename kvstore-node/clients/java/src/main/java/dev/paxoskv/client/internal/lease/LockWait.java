@@ -4,8 +4,8 @@ import dev.paxoskv.client.error.LeaseLostException;
 import dev.paxoskv.client.error.NotFoundException;
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
-import dev.paxoskv.client.internal.http.Backoff;
 import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.client.internal.wire.LockWire;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public final class LockWait {
      */
     public Optional<LockWire.Acquired> acquire(String name, String value, LeaseRenewal lease, Consumer<String> warnings)
             throws InterruptedException {
-        Backoff backoff = new Backoff();
+        RetryPolicy retries = RetryPolicy.ofClient();
         boolean warned = false;
         while (!Thread.interrupted()) {
             lease.requireOpen();
@@ -77,7 +77,7 @@ public final class LockWait {
                     throw e;
                 }
                 if (!locked || seconds == 0) {
-                    backoff.pause(left());
+                    retries.pause(left());
                 }
             }
         }
