@@ -18,6 +18,7 @@ import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.executable.NativeLauncher;
 import dev.paxoskv.node.follow.FollowException;
 import dev.paxoskv.node.memory.Build;
+import dev.paxoskv.node.restclient.OperationFailure;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintWriter;
@@ -176,15 +177,14 @@ public final class PaxosKv {
                 return reportLostOutput(console);
             }
             Exception reason = switch (problem) {
-                case PaxosKvException error -> CommandFailure.of(error);
+                case PaxosKvException error -> OperationFailure.of(error);
                 case LocationException unusable -> CommandFailure.of(unusable);
-                case FollowException error -> CommandFailure.of(error);
-                case StoreFailure call -> CommandFailure.of(FollowException.of(call));
+                case StoreFailure call -> FollowException.of(call);
                 default -> problem;
             };
-            if (reason instanceof CommandFailure failure) {
+            if (reason instanceof OperationFailure failure) {
                 console.err().println("paxoskv: " + failure.getMessage());
-                return failure.exitCode();
+                return ExitCode.of(failure.kind());
             }
             console.err().println("paxoskv: this is a bug in paxoskv, please report it");
             problem.printStackTrace(console.err());

@@ -6,7 +6,7 @@ import static dev.paxoskv.node.follow.FollowException.with;
 import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.FollowPhase;
 import dev.paxoskv.node.etcdclient.StoreFailure;
-import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -11,7 +11,7 @@ import dev.paxoskv.etcd.RangeResponse;
 import dev.paxoskv.etcd.StatusRequest;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
-import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.time.Duration;
 import java.util.regex.Pattern;
 

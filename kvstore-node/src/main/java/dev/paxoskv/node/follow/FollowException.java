@@ -1,27 +1,13 @@
 package dev.paxoskv.node.follow;
 
 import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.restclient.OperationFailure;
 import java.util.List;
 
 /** Following, a comparison or a cut-over cannot continue. The message tells the administrator why, and what to do. */
-public final class FollowException extends RuntimeException {
-    /** The causes that callers tell apart. */
-    public enum Kind {
-        /** A setting is invalid. */
-        INVALID,
-        /** The state of a store does not allow the step. */
-        CONFLICT,
-        /** A store has not answered in time. A write may have taken effect. */
-        UNAVAILABLE,
-        /** Any other cause. */
-        FAILED
-    }
-
-    private final Kind kind;
-
+public final class FollowException extends OperationFailure {
     public FollowException(Kind kind, String message) {
-        super(message, null, false, false);
-        this.kind = kind;
+        super(kind, message);
     }
 
     /** Returns the exception for a call that is not repeated. */
@@ -44,9 +30,5 @@ public final class FollowException extends RuntimeException {
         if (!reasons.isEmpty()) {
             throw conflict(heading + ":\n  " + String.join("\n  ", reasons));
         }
-    }
-
-    public Kind kind() {
-        return kind;
     }
 }

@@ -7,7 +7,7 @@ import dev.paxoskv.etcd.LeaseLeasesRequest;
 import dev.paxoskv.etcd.LeaseStatus;
 import dev.paxoskv.etcd.LeaseTimeToLiveRequest;
 import dev.paxoskv.node.etcdclient.StoreMember;
-import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import io.grpc.Context;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -20,7 +20,7 @@ import dev.paxoskv.etcd.StatusResponse;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
-import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

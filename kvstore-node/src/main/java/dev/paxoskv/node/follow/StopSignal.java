@@ -1,7 +1,7 @@
 package dev.paxoskv.node.follow;
 
 import dev.paxoskv.node.etcdclient.StoreFailure;
-import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.follow;
 
-import dev.paxoskv.node.follow.FollowException.Kind;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.paxoskv.etcd.SetFollowStateRequest;
 import dev.paxoskv.node.codec.CopiedUsersCodec;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
-import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import io.grpc.MethodDescriptor;
@@ -152,7 +152,8 @@ public record Target(Store store) implements Cutover.NewStore {
         }
     }
 
-    @Nullable KeyValue get(ByteString key, long revision) {
+    @Nullable
+    KeyValue get(ByteString key, long revision) {
         RangeResponse found = range(RangeRequest.newBuilder().setKey(key), revision);
         return found.getKvsCount() == 0 ? null : found.getKvs(0);
     }

@@ -5,7 +5,7 @@ import dev.paxoskv.etcd.AuthStatusRequest;
 import dev.paxoskv.etcd.AuthStatusResponse;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
-import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.statemachine.AuthState;

@@ -82,7 +82,10 @@ final class PackageTable {
                             "memory",
                             "network",
                             "scope",
-                            "statemachine")),
+                            "statemachine",
+                            "restclient")),
+            // shared by the tools that call a cluster over REST
+            entry("restclient", Set.of()),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
@@ -308,18 +311,28 @@ final class PackageTable {
                             "runtime",
                             "etcdclient",
                             "follow",
-                            "scope")));
+                            "scope",
+                            "restclient")));
 
     /** Libraries that only some packages may use, by package prefix. The longest prefix counts. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
             entry("com.exceptionfactory.jagged.", Set.of("archive.encryption")),
             entry("software.amazon.", Set.of("archive.s3")),
             // the server shares records and rules with the client, but only client processes send requests
-            entry("dev.paxoskv.client.", Set.of("cli", "etcdclient", "follow")),
-            entry("dev.paxoskv.client.model.", Set.of("api.rest", "insight", "cli", "input")),
+            entry("dev.paxoskv.client.", Set.of("cli", "etcdclient", "follow", "restclient")),
+            entry("dev.paxoskv.client.model.", Set.of("api.rest", "insight", "cli", "input", "restclient")),
             entry(
                     "dev.paxoskv.client.internal.wire.",
-                    Set.of("api.etcd", "api.probes", "api.rest", "insight", "service", "runtime", "cli", "follow")),
+                    Set.of(
+                            "api.etcd",
+                            "api.probes",
+                            "api.rest",
+                            "insight",
+                            "service",
+                            "runtime",
+                            "cli",
+                            "follow",
+                            "restclient")),
             entry(
                     "dev.paxoskv.client.internal.input.",
                     Set.of(
@@ -333,7 +346,9 @@ final class PackageTable {
                             "service.auth",
                             "archive.encryption",
                             "cli")),
-            entry("dev.paxoskv.client.internal.retry.", Set.of("transport", "scope", "archive.s3", "follow", "cli")),
+            entry(
+                    "dev.paxoskv.client.internal.retry.",
+                    Set.of("transport", "scope", "archive.s3", "follow", "cli", "restclient")),
             entry("dev.paxoskv.client.internal.tls.", Set.of("service.auth", "config", "tls", "transport", "cli")),
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),

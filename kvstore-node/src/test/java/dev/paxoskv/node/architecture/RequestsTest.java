@@ -19,6 +19,7 @@ class RequestsTest {
             "clients/java/src/main/java",
             "src/main/java/dev/paxoskv/node/cli",
             "src/main/java/dev/paxoskv/node/follow",
+            "src/main/java/dev/paxoskv/node/restclient",
             "../kvstore-operator/src/main/java");
 
     /** A method, a route or a parameter. Callers add only the size and the cursor of a page. */

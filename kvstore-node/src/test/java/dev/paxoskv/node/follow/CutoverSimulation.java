@@ -9,6 +9,7 @@ import dev.paxoskv.node.codec.FollowCodec;
 import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.follow.SimulatedEtcd.Client;
 import dev.paxoskv.node.follow.SimulatedEtcd.Data;
+import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import java.util.ArrayList;
@@ -253,7 +254,7 @@ final class CutoverSimulation {
 
         private <T> T askEtcd(Supplier<T> effect) {
             return request(() -> etcd.runs ? Optional.of(effect.get()) : Optional.<T>empty())
-                    .orElseThrow(() -> new FollowException(FollowException.Kind.UNAVAILABLE, "connection refused"));
+                    .orElseThrow(() -> new FollowException(OperationFailure.Kind.UNAVAILABLE, "connection refused"));
         }
 
         @SuppressWarnings("unchecked") // each run of a command sends the same requests
@@ -281,7 +282,7 @@ final class CutoverSimulation {
             if (!meddling && random.nextBoolean()) {
                 late.add(effect);
             }
-            Object lost = new FollowException(FollowException.Kind.UNAVAILABLE, "no answer");
+            Object lost = new FollowException(OperationFailure.Kind.UNAVAILABLE, "no answer");
             Object answer = random.nextBoolean() ? effect.get() : lost;
             return random.nextBoolean() ? answer : lost;
         }
@@ -381,7 +382,7 @@ final class CutoverSimulation {
 
         private void requireNoSignal() {
             if (request(() -> isSignaled)) {
-                throw new FollowException(FollowException.Kind.FAILED, "a signal");
+                throw new FollowException(OperationFailure.Kind.FAILED, "a signal");
             }
         }
 

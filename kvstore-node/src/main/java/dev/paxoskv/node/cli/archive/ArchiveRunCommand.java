@@ -16,6 +16,7 @@ import dev.paxoskv.node.cli.common.StopRequest;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.config.ConfigException;
+import dev.paxoskv.node.restclient.OperationFailure;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -120,7 +121,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
             try (var _ = address.isPresent() ? new ArchiverEndpoint(address.get(), archiver, tasks) : null) {
                 start(tasks, archiver, source);
                 tasks.await();
-            } catch (ArchiveException | LocationException | CommandFailure fatal) {
+            } catch (ArchiveException | LocationException | OperationFailure fatal) {
                 tasks.stop();
                 source.reportExit(String.valueOf(fatal.getMessage()));
                 throw fatal;

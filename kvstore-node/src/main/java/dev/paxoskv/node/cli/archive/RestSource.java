@@ -13,12 +13,12 @@ import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveSource;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.codec.MalformedException;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -185,10 +185,10 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                 }
                 Answer answer =
                         new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
-                throw CommandFailure.of(Problem.of(answer).asException(false));
+                throw OperationFailure.of(Problem.of(answer).asException(false));
             }
-        } catch (CommandFailure rejected) {
-            if (cluster == 0 && rejected.exitCode() != ExitCode.UNAVAILABLE) {
+        } catch (OperationFailure rejected) {
+            if (cluster == 0 && rejected.kind() != Kind.UNAVAILABLE) {
                 throw rejected;
             }
             String reason = String.valueOf(rejected.getMessage());
@@ -248,7 +248,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                     newestEpoch = info.configEpoch();
                 }
                 failedReminders.remove(endpoint);
-            } catch (IOException | MalformedException | CommandFailure | PaxosKvException e) {
+            } catch (IOException | MalformedException | OperationFailure | PaxosKvException e) {
                 if (failedReminders.merge(endpoint, 1, Integer::sum) == NOTABLE_FAILURES) {
                     failures.accept("cannot ask " + endpoint + " to keep its log: " + e.getMessage());
                 }
@@ -268,7 +268,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                 send(reminding, endpoint, StoreCalls.reportArchiver(text))
                         .body()
                         .close();
-            } catch (IOException | CommandFailure _) {
+            } catch (IOException | OperationFailure _) {
                 // a member that hears nothing raises an alarm too, and older versions have none
             }
         }

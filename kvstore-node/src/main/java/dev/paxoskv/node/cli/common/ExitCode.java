@@ -1,5 +1,8 @@
 package dev.paxoskv.node.cli.common;
 
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
+import java.util.stream.Stream;
+
 /** The exit codes of all commands. `paxoskv --help` lists them, and scripts depend on them. */
 public final class ExitCode {
     public static final int OK = 0;
@@ -16,4 +19,22 @@ public final class ExitCode {
     public static final int UNAVAILABLE = 5;
 
     private ExitCode() {}
+
+    /** Returns the code for a kind of failure. */
+    public static int of(Kind kind) {
+        return switch (kind) {
+            case FAILED -> ERROR;
+            case INVALID -> USAGE;
+            case NOT_FOUND -> NOT_FOUND;
+            case CONFLICT -> CONFLICT;
+            case UNAVAILABLE -> UNAVAILABLE;
+        };
+    }
+
+    static Kind kindOf(int code) {
+        return Stream.of(Kind.values())
+                .filter(kind -> of(kind) == code)
+                .findFirst()
+                .orElseThrow();
+    }
 }

@@ -6,7 +6,7 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreAccess;
 import dev.paxoskv.node.follow.FollowException;
-import dev.paxoskv.node.follow.FollowException.Kind;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.tls.ClientTls;
 import java.net.URI;
 import java.util.List;

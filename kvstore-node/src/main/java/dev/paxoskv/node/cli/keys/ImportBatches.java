@@ -4,11 +4,11 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.TxnResult;
-import dev.paxoskv.node.cli.client.BulkWrites;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.imports.ImportEntry;
+import dev.paxoskv.node.restclient.BulkWrites;
+import dev.paxoskv.node.restclient.OperationFailure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -109,20 +109,20 @@ final class ImportBatches implements AutoCloseable {
         sent = true;
         try {
             return entries.size() == 1
-                    ? Optional.of(BulkWrites.commit(client, console, transaction(entries)))
-                    : BulkWrites.commitIfAdmitted(client, console, transaction(entries));
-        } catch (CommandFailure failure) {
+                    ? Optional.of(BulkWrites.commit(client, console.err()::println, transaction(entries)))
+                    : BulkWrites.commitIfAdmitted(client, console.err()::println, transaction(entries));
+        } catch (OperationFailure failure) {
             throw resumable(failure);
         }
     }
 
     /** Adds to a failure what was imported before it. */
-    CommandFailure resumable(CommandFailure failure) {
+    OperationFailure resumable(OperationFailure failure) {
         if (!sent) {
-            return new CommandFailure(failure.exitCode(), failure.getMessage() + "\nnothing was imported");
+            return new OperationFailure(failure.kind(), failure.getMessage() + "\nnothing was imported");
         }
-        return new CommandFailure(
-                failure.exitCode(),
+        return new OperationFailure(
+                failure.kind(),
                 failure.getMessage() + "\nimported " + written + " keys; to continue, add --skip " + donePosition);
     }
 

@@ -14,12 +14,12 @@ import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.client.Waiting;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.PrefixOption;
+import dev.paxoskv.node.restclient.Waiting;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +93,8 @@ public final class WatchCommand extends ClientCommand {
         try (RestClient client = endpoints.connect()) {
             WatchMonitor monitor =
                     WatchMonitor.of(client, Bytes.of(Objects.requireNonNull(single != null ? single : start)));
-            EventStream events = new EventStream(client, call, monitor, new Waiting(console, FOR_EVER)::say);
+            EventStream events =
+                    new EventStream(client, call, monitor, new Waiting(console.err()::println, FOR_EVER)::say);
             events.requireStart();
             events.read(this::print);
         }

@@ -10,10 +10,10 @@ import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.ClusterChange;
 import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.client.Waiting;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.restclient.Waiting;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,7 +32,7 @@ final class ClusterChanges implements AutoCloseable {
 
     ClusterChanges(EndpointOptions endpoints, ChangeOptions options, Console console) {
         client = endpoints.connect();
-        waiting = new Waiting(console, options.patience());
+        waiting = new Waiting(console.err()::println, options.patience());
         waits = options.waits();
     }
 

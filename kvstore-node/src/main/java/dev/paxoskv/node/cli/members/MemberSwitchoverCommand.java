@@ -14,6 +14,7 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.members.Switchover.Step;
+import dev.paxoskv.node.restclient.OperationFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -97,7 +98,7 @@ public final class MemberSwitchoverCommand extends ClientCommand {
                     case DEMOTE -> epoch = MemberDemoteCommand.demote(cluster, before, step.member(), epoch);
                 }
             }
-        } catch (CommandFailure | PaxosKvException failure) {
+        } catch (OperationFailure | PaxosKvException failure) {
             cluster.say("the switchover is incomplete, and the quorum may need both sites: repeat the command, or name"
                     + " the old zones to go back");
             throw failure;

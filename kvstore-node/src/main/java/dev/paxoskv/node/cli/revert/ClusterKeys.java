@@ -22,11 +22,11 @@ import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.cli.client.AuthorColumn;
-import dev.paxoskv.node.cli.client.BulkWrites;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.kubernetes.undo.State;
+import dev.paxoskv.node.restclient.BulkWrites;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Selection;
@@ -265,7 +265,7 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
     }
 
     private boolean commit(TxnBody transaction) {
-        return BulkWrites.commitIfAdmitted(client, console, transaction)
+        return BulkWrites.commitIfAdmitted(client, console.err()::println, transaction)
                 .orElseThrow(Batches.TooLargeException::new)
                 .succeeded();
     }
@@ -295,7 +295,8 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
     @Override
     public @Nullable KeyValue read(byte[] key) {
         TxnBody.Step get = new TxnBody.Step(null, null, new TxnBody.Get(only(Bytes.of(key)), null, null));
-        TxnResult read = BulkWrites.commit(client, console, new TxnBody(List.of(), List.of(get), List.of()));
+        TxnResult read =
+                BulkWrites.commit(client, console.err()::println, new TxnBody(List.of(), List.of(get), List.of()));
         return read.results().stream()
                 .flatMap(result -> result.items().stream())
                 .findFirst()

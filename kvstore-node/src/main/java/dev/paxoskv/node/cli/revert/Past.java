@@ -16,6 +16,7 @@ import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.cli.revert.ClusterKeys.NoHistoryException;
 import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import java.io.IOException;
@@ -65,7 +66,8 @@ final class Past {
     }
 
     /** Returns the point that the user gave, or else that of a snapshot, unless one revision is selected. */
-    @Nullable PointInTime orOfSnapshot(@Nullable PointInTime given, Selection selection) {
+    @Nullable
+    PointInTime orOfSnapshot(@Nullable PointInTime given, Selection selection) {
         if (given != null || selection.oneRevision() || location == null) {
             return given;
         }
@@ -170,9 +172,9 @@ final class Past {
         }
     }
 
-    private CommandFailure explained(NoHistoryException missing, Differences differences) {
+    private OperationFailure explained(NoHistoryException missing, Differences differences) {
         if (!missing.problem().code().equals("compacted")) {
-            return CommandFailure.of(missing.problem().asException(false));
+            return OperationFailure.of(missing.problem().asException(false));
         }
         if (location != null) {
             return new CommandFailure(

@@ -6,6 +6,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.ProgressBar;
 import dev.paxoskv.node.kubernetes.undo.Refusal;
+import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.PlanFile.Progress;
@@ -57,8 +58,8 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
                     "stopped and discarded the plan, because " + refusal.getMessage()
                             + "\nthe keys that it has written stay");
         } catch (PaxosKvException error) {
-            throw resumable(CommandFailure.of(error), plan, file);
-        } catch (CommandFailure failure) {
+            throw resumable(OperationFailure.of(error), plan, file);
+        } catch (OperationFailure failure) {
             throw resumable(failure, plan, file);
         }
     }
@@ -89,9 +90,9 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
         };
     }
 
-    private static CommandFailure resumable(CommandFailure failure, PlanFile plan, Path file) {
-        return new CommandFailure(
-                failure.exitCode(),
+    private static OperationFailure resumable(OperationFailure failure, PlanFile plan, Path file) {
+        return new OperationFailure(
+                failure.kind(),
                 failure.getMessage() + "\n" + plan.progress().done() + " of " + plan.steps()
                         + " keys are done; to continue, run: paxoskv revert --resume " + file);
     }

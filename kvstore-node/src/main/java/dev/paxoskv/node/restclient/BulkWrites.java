@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.client;
+package dev.paxoskv.node.restclient;
 
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
@@ -11,13 +11,12 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.TxnResult;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.Console;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** Sends the transactions of a long job, and tells the user while it waits for the cluster. */
+/** Sends the transactions of a long job, and reports while it waits for the cluster. */
 public final class BulkWrites {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Set<String> TOO_LARGE =
@@ -26,19 +25,20 @@ public final class BulkWrites {
     private BulkWrites() {}
 
     /** Retries also after an unknown outcome, so the transaction must do no harm if it is executed twice. */
-    public static TxnResult commit(RestClient client, Console console, TxnBody transaction) {
-        return send(client, console, transaction, Set.of()).orElseThrow();
+    public static TxnResult commit(RestClient client, Consumer<String> progress, TxnBody transaction) {
+        return send(client, progress, transaction, Set.of()).orElseThrow();
     }
 
     /** The same, but empty if the transaction exceeds the cluster's limits for requests. */
-    public static Optional<TxnResult> commitIfAdmitted(RestClient client, Console console, TxnBody transaction) {
-        return send(client, console, transaction, TOO_LARGE);
+    public static Optional<TxnResult> commitIfAdmitted(
+            RestClient client, Consumer<String> progress, TxnBody transaction) {
+        return send(client, progress, transaction, TOO_LARGE);
     }
 
     private static Optional<TxnResult> send(
-            RestClient client, Console console, TxnBody transaction, Set<String> expected) {
+            RestClient client, Consumer<String> progress, TxnBody transaction, Set<String> expected) {
         Call call = KeyCalls.txn(Wire.write(transaction)).repeatable();
-        Waiting waiting = new Waiting(console, PATIENCE);
+        Waiting waiting = new Waiting(progress, PATIENCE);
         while (true) {
             Answer answer;
             try {
@@ -59,6 +59,6 @@ public final class BulkWrites {
     }
 
     private static void pauseOrFail(Waiting waiting, boolean passing, PaxosKvException failure) {
-        waiting.pauseOrFail(passing, "waiting for the cluster: " + failure.getMessage(), CommandFailure.of(failure));
+        waiting.pauseOrFail(passing, "waiting for the cluster: " + failure.getMessage(), OperationFailure.of(failure));
     }
 }
