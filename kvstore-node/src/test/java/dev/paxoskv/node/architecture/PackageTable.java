@@ -86,6 +86,8 @@ final class PackageTable {
                             "restclient")),
             // shared by the tools that call a cluster over REST
             entry("restclient", Set.of()),
+            // a client of a cluster: changes its members
+            entry("membership", Set.of("restclient", "paxos.model")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
@@ -312,15 +314,18 @@ final class PackageTable {
                             "etcdclient",
                             "follow",
                             "scope",
-                            "restclient")));
+                            "restclient",
+                            "membership")));
 
     /** Libraries that only some packages may use, by package prefix. The longest prefix counts. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
             entry("com.exceptionfactory.jagged.", Set.of("archive.encryption")),
             entry("software.amazon.", Set.of("archive.s3")),
             // the server shares records and rules with the client, but only client processes send requests
-            entry("dev.paxoskv.client.", Set.of("cli", "etcdclient", "follow", "restclient")),
-            entry("dev.paxoskv.client.model.", Set.of("api.rest", "insight", "cli", "input", "restclient")),
+            entry("dev.paxoskv.client.", Set.of("cli", "etcdclient", "follow", "restclient", "membership")),
+            entry(
+                    "dev.paxoskv.client.model.",
+                    Set.of("api.rest", "insight", "cli", "input", "restclient", "membership")),
             entry(
                     "dev.paxoskv.client.internal.wire.",
                     Set.of(
@@ -332,7 +337,8 @@ final class PackageTable {
                             "runtime",
                             "cli",
                             "follow",
-                            "restclient")),
+                            "restclient",
+                            "membership")),
             entry(
                     "dev.paxoskv.client.internal.input.",
                     Set.of(

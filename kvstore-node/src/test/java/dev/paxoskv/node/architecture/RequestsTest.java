@@ -20,6 +20,7 @@ class RequestsTest {
             "src/main/java/dev/paxoskv/node/cli",
             "src/main/java/dev/paxoskv/node/follow",
             "src/main/java/dev/paxoskv/node/restclient",
+            "src/main/java/dev/paxoskv/node/membership",
             "../kvstore-operator/src/main/java");
 
     /** A method, a route or a parameter. Callers add only the size and the cursor of a page. */

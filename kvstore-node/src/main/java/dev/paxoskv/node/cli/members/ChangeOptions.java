@@ -1,9 +1,12 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
+import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.membership.ClusterChanges;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +41,11 @@ final class ChangeOptions {
         return output;
     }
 
-    Duration patience() {
+    ClusterChanges connect(EndpointOptions endpoints, Console console) {
+        return new ClusterChanges(endpoints.connect(), patience(), console.err()::println);
+    }
+
+    private Duration patience() {
         if (waitSeconds < 1 || waitSeconds > MAX_WAIT_SECONDS) {
             throw new CommandFailure(
                     ExitCode.USAGE,

@@ -4,6 +4,8 @@ import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.membership.ClusterInfo;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +40,7 @@ public final class LeaderTransferCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console)) {
+        try (ClusterChanges cluster = options.connect(endpoints, console)) {
             ClusterInfo before = cluster.confirmed();
             String target = member == null ? "" : before.named(member).memberId();
             cluster.transfer(target);

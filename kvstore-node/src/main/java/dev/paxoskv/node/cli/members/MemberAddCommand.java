@@ -6,7 +6,9 @@ import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.members.ClusterChanges.Change;
+import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.membership.ClusterChanges.Change;
+import dev.paxoskv.node.membership.ClusterInfo;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +62,7 @@ public final class MemberAddCommand extends ClientCommand {
         }
         URI address = endpoints.address(url);
         NewNode node = NewNode.at(address, endpoints);
-        try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console)) {
+        try (ClusterChanges cluster = options.connect(endpoints, console)) {
             ClusterInfo before = cluster.confirmed();
             checkCluster(node, before, address);
             Optional<MemberInfo> present = before.member(node.id());
@@ -69,7 +71,7 @@ public final class MemberAddCommand extends ClientCommand {
             boolean promote = voter && present.filter(ClusterInfo::isVoter).isEmpty();
             if (promote) {
                 ClusterInfo now = cluster.confirmed();
-                epoch = MemberPromoteCommand.promote(cluster, now, now.named(node.id()), null);
+                epoch = cluster.promote(now, now.named(node.id()), null);
             }
             String role = voter ? "voter" : present.map(MemberInfo::role).orElse("learner");
             new ChangeReport(console, options.output()).member(node.id(), name(node), role, epoch);

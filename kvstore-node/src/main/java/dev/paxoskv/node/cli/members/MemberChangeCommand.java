@@ -3,7 +3,8 @@ package dev.paxoskv.node.cli.members;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.members.ClusterChanges.Change;
+import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.membership.ClusterInfo;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -26,7 +27,7 @@ abstract class MemberChangeCommand extends ClientCommand {
     @Override
     public final Integer call() {
         check();
-        try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console)) {
+        try (ClusterChanges cluster = options.connect(endpoints, console)) {
             change(cluster, cluster.confirmed(), member, new ChangeReport(console, options.output()));
         }
         return ExitCode.OK;
@@ -39,14 +40,8 @@ abstract class MemberChangeCommand extends ClientCommand {
     abstract void change(ClusterChanges cluster, ClusterInfo before, String member, ChangeReport report);
 
     /** The epoch that the change must apply to, if given. */
-    @Nullable Long expectedEpoch() {
+    @Nullable
+    Long expectedEpoch() {
         return expected.epoch();
-    }
-
-    /** Makes a change, waits until it is in force, and returns its epoch. */
-    static long make(ClusterChanges cluster, Change change, ClusterInfo before, @Nullable Long expectedEpoch) {
-        long epoch = cluster.make(change, before, expectedEpoch);
-        cluster.awaitSettled(epoch);
-        return epoch;
     }
 }

@@ -1,10 +1,9 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.cli.members.ClusterChanges.Change;
-import org.jspecify.annotations.Nullable;
+import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.membership.ClusterInfo;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv member demote}: makes a voter a learner. */
@@ -23,19 +22,10 @@ public final class MemberDemoteCommand extends MemberChangeCommand {
         MemberInfo voter = before.named(member);
         long epoch = before.epoch();
         if (ClusterInfo.isVoter(voter)) {
-            epoch = demote(cluster, before, voter, expectedEpoch());
+            epoch = cluster.demote(before, voter, expectedEpoch());
         } else {
             cluster.awaitSettled(epoch); // after an interrupted command, the cluster may still need its vote
         }
         report.member(voter.memberId(), voter.name(), "learner", epoch);
-    }
-
-    static long demote(ClusterChanges cluster, ClusterInfo before, MemberInfo voter, @Nullable Long expectedEpoch) {
-        Change change = new Change(
-                ClusterCalls.demote(voter.memberId()),
-                now -> now.member(voter.memberId())
-                        .filter(member -> !ClusterInfo.isVoter(member))
-                        .isPresent());
-        return make(cluster, change, before, expectedEpoch);
     }
 }

@@ -15,6 +15,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.membership.ClusterInfo;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

@@ -1,10 +1,9 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.cli.members.ClusterChanges.Change;
-import org.jspecify.annotations.Nullable;
+import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.membership.ClusterInfo;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv member promote}: makes a learner a voter once it has caught up. */
@@ -21,16 +20,7 @@ public final class MemberPromoteCommand extends MemberChangeCommand {
     @Override
     void change(ClusterChanges cluster, ClusterInfo before, String member, ChangeReport report) {
         MemberInfo learner = before.named(member);
-        long epoch = ClusterInfo.isVoter(learner) ? before.epoch() : promote(cluster, before, learner, expectedEpoch());
+        long epoch = ClusterInfo.isVoter(learner) ? before.epoch() : cluster.promote(before, learner, expectedEpoch());
         report.member(learner.memberId(), learner.name(), "voter", epoch);
-    }
-
-    static long promote(ClusterChanges cluster, ClusterInfo before, MemberInfo learner, @Nullable Long expectedEpoch) {
-        Change change = new Change(
-                ClusterCalls.promote(learner.memberId()),
-                now -> now.member(learner.memberId())
-                        .filter(ClusterInfo::isVoter)
-                        .isPresent());
-        return make(cluster, change, before, expectedEpoch);
     }
 }

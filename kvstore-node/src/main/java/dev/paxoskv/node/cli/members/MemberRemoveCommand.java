@@ -3,7 +3,9 @@ package dev.paxoskv.node.cli.members;
 import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.cli.members.ClusterChanges.Change;
+import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.membership.ClusterChanges.Change;
+import dev.paxoskv.node.membership.ClusterInfo;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv member remove}: removes a member permanently. */
@@ -41,6 +43,6 @@ public final class MemberRemoveCommand extends MemberChangeCommand {
         Change change = new Change(
                 ClusterCalls.remove(leaving.memberId()),
                 now -> now.member(leaving.memberId()).isEmpty());
-        return make(cluster, change, before, expectedEpoch());
+        return cluster.makeAndAwait(change, before, expectedEpoch());
     }
 }

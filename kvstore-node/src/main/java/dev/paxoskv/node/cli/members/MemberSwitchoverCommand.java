@@ -2,7 +2,6 @@ package dev.paxoskv.node.cli.members;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.StatusReport;
@@ -13,8 +12,10 @@ import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.members.Switchover.Step;
-import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.membership.ClusterInfo;
+import dev.paxoskv.node.membership.Switchover;
+import dev.paxoskv.node.membership.Switchover.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +71,7 @@ public final class MemberSwitchoverCommand extends ClientCommand {
             throw new CommandFailure(ExitCode.USAGE, "--zone needs the name of a zone");
         }
         zones = zones.stream().map(String::strip).distinct().toList();
-        try (ClusterChanges cluster = new ClusterChanges(endpoints, options, console);
+        try (ClusterChanges cluster = options.connect(endpoints, console);
                 RestClient client = endpoints.connect()) {
             cluster.awaitSettled(cluster.confirmed().epoch());
             ClusterInfo before = new Leadership(client, endpoints).view();
@@ -81,38 +82,9 @@ public final class MemberSwitchoverCommand extends ClientCommand {
             if (!force && plan.losesTolerance()) {
                 console.err().println("warning: the voters of " + plan.site() + " are too few to tolerate a failure");
             }
-            report(plan, steps, dryRun ? before.epoch() : take(cluster, before, steps));
+            report(plan, steps, dryRun ? before.epoch() : plan.take(cluster, steps));
         }
         return ExitCode.OK;
-    }
-
-    /** Each step names the epoch of the one before it, so the change of another administrator ends the switchover. */
-    private static long take(ClusterChanges cluster, ClusterInfo before, List<Step> steps) {
-        long epoch = before.epoch();
-        try {
-            for (Step step : steps) {
-                cluster.say(text(step));
-                switch (step.action()) {
-                    case PROMOTE -> epoch = MemberPromoteCommand.promote(cluster, before, step.member(), epoch);
-                    case TRANSFER -> cluster.transfer(step.member().memberId());
-                    case DEMOTE -> epoch = MemberDemoteCommand.demote(cluster, before, step.member(), epoch);
-                }
-            }
-        } catch (OperationFailure | PaxosKvException failure) {
-            cluster.say("the switchover is incomplete, and the quorum may need both sites: repeat the command, or name"
-                    + " the old zones to go back");
-            throw failure;
-        }
-        return epoch;
-    }
-
-    private static String text(Step step) {
-        String name = step.member().name();
-        return switch (step.action()) {
-            case PROMOTE -> "promote " + name;
-            case TRANSFER -> "transfer the leadership to " + name;
-            case DEMOTE -> "demote " + name;
-        };
     }
 
     private void report(Switchover plan, List<Step> steps, long epoch) {
@@ -120,7 +92,7 @@ public final class MemberSwitchoverCommand extends ClientCommand {
         String result = String.join(", ", voters) + " in " + plan.site();
         List<String> lines = new ArrayList<>();
         if (dryRun) {
-            steps.forEach(step -> lines.add("would " + text(step)));
+            steps.forEach(step -> lines.add("would " + step.text()));
         }
         lines.add(dryRun ? "the voters would be " + result : "the voters are " + result + ", epoch " + epoch);
         options.output().print(console, lines, () -> json(voters, steps, epoch));

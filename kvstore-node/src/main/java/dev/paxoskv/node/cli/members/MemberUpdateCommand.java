@@ -6,7 +6,9 @@ import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.members.ClusterChanges.Change;
+import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.membership.ClusterChanges.Change;
+import dev.paxoskv.node.membership.ClusterInfo;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -94,7 +96,7 @@ public final class MemberUpdateCommand extends MemberChangeCommand {
                 now -> now.member(id)
                         .filter(member -> changed(member).equals(member))
                         .isPresent());
-        return make(cluster, change, before, expectedEpoch());
+        return cluster.makeAndAwait(change, before, expectedEpoch());
     }
 
     /** The node keeps an empty property, which another administrator may have changed. */

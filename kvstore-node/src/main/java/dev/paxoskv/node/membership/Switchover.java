@@ -1,14 +1,15 @@
-package dev.paxoskv.node.cli.members;
+package dev.paxoskv.node.membership;
 
+import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.model.MemberInfo;
-import dev.paxoskv.node.cli.client.PlacementReport;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,32 +17,42 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Plans the steps after which the members of some zones are the only voters. They follow from the state of the cluster alone,
+ * The steps after which the members of some zones are the only voters. They follow from the state of the cluster alone,
  * so a new plan completes or reverses an interrupted one.
  */
-final class Switchover {
+public final class Switchover {
     /** The fewest voters that tolerate a failure. */
     private static final int TOLERANT_SIZE = 3;
 
     private final ClusterInfo cluster;
     private final List<String> zones;
-    private final Map<String, Placed> placements;
+    private final Map<String, Placed> placements = new HashMap<>();
     private final Set<String> fit = new HashSet<>();
 
-    enum Action {
+    public enum Action {
         PROMOTE,
         TRANSFER,
         DEMOTE
     }
 
-    record Step(Action action, MemberInfo member) {}
+    public record Step(Action action, MemberInfo member) {
+        public String text() {
+            return switch (action) {
+                case PROMOTE -> "promote " + member.name();
+                case TRANSFER -> "transfer the leadership to " + member.name();
+                case DEMOTE -> "demote " + member.name();
+            };
+        }
+    }
 
     /** Takes the leader's view of the cluster, if possible, and the status of all members. */
-    Switchover(ClusterInfo cluster, StatusReport status, List<String> zones) {
+    public Switchover(ClusterInfo cluster, StatusReport status, List<String> zones) {
         this.cluster = cluster;
         this.zones = List.copyOf(zones);
-        placements = PlacementReport.of(status).members();
         for (StatusReport.Reported member : status.members()) {
+            if (member.placement() != null && !member.placement().equals(Placed.NOWHERE)) {
+                placements.put(member.memberId(), member.placement());
+            }
             StatusReport.Own own = member.status();
             if (own != null
                     && own.report().ready()
@@ -52,12 +63,12 @@ final class Switchover {
     }
 
     /** The zones of the new voters, for messages. */
-    String site() {
+    public String site() {
         return (zones.size() == 1 ? "zone " : "zones ") + String.join(", ", zones);
     }
 
     /** The voters after the last step. */
-    List<MemberInfo> voters() {
+    public List<MemberInfo> voters() {
         return members(this::isInZone);
     }
 
@@ -65,9 +76,9 @@ final class Switchover {
      * Returns the steps in their order.
      *
      * @param force whether the zones may be too small to tolerate a failure
-     * @throws CommandFailure for an obstacle that would stop them midway, where the quorum can need both sites
+     * @throws OperationFailure for an obstacle that would stop them midway, where the quorum can need both sites
      */
-    List<Step> steps(boolean force) {
+    public List<Step> steps(boolean force) {
         requireNone(
                 member -> placement(member).zone().isEmpty(),
                 "the zone of these members is unknown; start them with --member-zone, or remove them");
@@ -94,8 +105,31 @@ final class Switchover {
         return steps;
     }
 
+    /**
+     * Takes the steps, and returns the last epoch. Each step names the epoch of the one before it, so the change of another
+     * administrator ends the switchover.
+     */
+    public long take(ClusterChanges changes, List<Step> steps) {
+        long epoch = cluster.epoch();
+        try {
+            for (Step step : steps) {
+                changes.say(step.text());
+                switch (step.action()) {
+                    case PROMOTE -> epoch = changes.promote(cluster, step.member(), epoch);
+                    case TRANSFER -> changes.transfer(step.member().memberId());
+                    case DEMOTE -> epoch = changes.demote(cluster, step.member(), epoch);
+                }
+            }
+        } catch (OperationFailure | PaxosKvException failure) {
+            changes.say("the switchover is incomplete, and the quorum may need both sites: repeat the command, or name"
+                    + " the old zones to go back");
+            throw failure;
+        }
+        return epoch;
+    }
+
     /** Whether the voters tolerate a failure before the steps, but not after them. */
-    boolean losesTolerance() {
+    public boolean losesTolerance() {
         return voters().size() < TOLERANT_SIZE && members(ClusterInfo::isVoter).size() >= TOLERANT_SIZE;
     }
 
@@ -107,9 +141,8 @@ final class Switchover {
                     .distinct()
                     .sorted()
                     .toList();
-            throw new CommandFailure(
-                    ExitCode.NOT_FOUND,
-                    "no member is in zone '" + zone + "'; the zones are " + String.join(", ", known));
+            throw new OperationFailure(
+                    Kind.NOT_FOUND, "no member is in zone '" + zone + "'; the zones are " + String.join(", ", known));
         }
     }
 
@@ -125,8 +158,8 @@ final class Switchover {
             return;
         }
         if (!cluster.node().memberId().equals(cluster.leader())) {
-            throw new CommandFailure(
-                    ExitCode.UNAVAILABLE,
+            throw new OperationFailure(
+                    Kind.UNAVAILABLE,
                     "cannot ask the leader whether all members are upgraded; retry with its address in --endpoints");
         }
         requireNone(
@@ -157,8 +190,8 @@ final class Switchover {
         }
     }
 
-    private static CommandFailure refusal(String reason) {
-        return new CommandFailure(ExitCode.CONFLICT, "nothing was changed, because " + reason);
+    private static OperationFailure refusal(String reason) {
+        return new OperationFailure(Kind.CONFLICT, "nothing was changed, because " + reason);
     }
 
     /** Leaves out reserved members that have not started. */

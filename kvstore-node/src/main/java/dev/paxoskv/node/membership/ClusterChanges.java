@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.members;
+package dev.paxoskv.node.membership;
 
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.error.UnavailableException;
@@ -9,12 +9,13 @@ import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.ClusterChange;
-import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.client.model.MemberInfo;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.restclient.Waiting;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,16 +25,21 @@ import org.jspecify.annotations.Nullable;
  * epoch that it applies to. When a change gets no response, the client reads the configuration, and retries only if the
  * configuration is unchanged. Used by one thread.
  */
-final class ClusterChanges implements AutoCloseable {
+public final class ClusterChanges implements AutoCloseable {
 
     private final RestClient client;
     private final Waiting waiting;
     private final boolean waits;
 
-    ClusterChanges(EndpointOptions endpoints, ChangeOptions options, Console console) {
-        client = endpoints.connect();
-        waiting = new Waiting(console.err()::println, options.patience());
-        waits = options.waits();
+    /**
+     * Takes over a client, and closes it in the end.
+     *
+     * @param patience the time limit for all waits together; zero waits for nothing
+     */
+    public ClusterChanges(RestClient client, Duration patience, Consumer<String> progress) {
+        this.client = client;
+        waiting = new Waiting(progress, patience);
+        waits = patience.isPositive();
     }
 
     @Override
@@ -41,7 +47,7 @@ final class ClusterChanges implements AutoCloseable {
         client.close();
     }
 
-    ClusterInfo confirmed() {
+    public ClusterInfo confirmed() {
         return ClusterInfo.of(client.send(ClusterCalls.CONFIRMED_VIEW));
     }
 
@@ -51,16 +57,16 @@ final class ClusterChanges implements AutoCloseable {
      * @param call the request, without the epoch
      * @param done whether a configuration contains the change
      */
-    record Change(Call call, Predicate<ClusterInfo> done) {}
+    public record Change(Call call, Predicate<ClusterInfo> done) {}
 
     /**
-     * Makes a change; waits for other changes to complete if the options allow it.
+     * Makes a change; waits for other changes to complete while the patience lasts.
      *
      * @param seen the configuration that the change is based on
-     * @param pinned the epoch from the command line, if given
+     * @param pinned the epoch that the administrator expects, if given
      * @return the epoch of the configuration with the change
      */
-    long make(Change change, ClusterInfo seen, @Nullable Long pinned) {
+    public long make(Change change, ClusterInfo seen, @Nullable Long pinned) {
         Sending sending = new Sending(change, seen, pinned);
         try {
             Optional<Long> done = send(sending);
@@ -80,6 +86,31 @@ final class ClusterChanges implements AutoCloseable {
             }
             throw failure;
         }
+    }
+
+    /** Makes a change, waits until it is in force, and returns its epoch. */
+    public long makeAndAwait(Change change, ClusterInfo seen, @Nullable Long pinned) {
+        long epoch = make(change, seen, pinned);
+        awaitSettled(epoch);
+        return epoch;
+    }
+
+    public long promote(ClusterInfo before, MemberInfo learner, @Nullable Long pinned) {
+        Change change = new Change(
+                ClusterCalls.promote(learner.memberId()),
+                now -> now.member(learner.memberId())
+                        .filter(ClusterInfo::isVoter)
+                        .isPresent());
+        return makeAndAwait(change, before, pinned);
+    }
+
+    public long demote(ClusterInfo before, MemberInfo voter, @Nullable Long pinned) {
+        Change change = new Change(
+                ClusterCalls.demote(voter.memberId()),
+                now -> now.member(voter.memberId())
+                        .filter(member -> !ClusterInfo.isVoter(member))
+                        .isPresent());
+        return makeAndAwait(change, before, pinned);
     }
 
     /** A change in progress. */
@@ -156,7 +187,7 @@ final class ClusterChanges implements AutoCloseable {
     }
 
     /** Waits until the configuration of this epoch is committed: it is in force, and its voters have all earlier entries. */
-    void awaitSettled(long epoch) {
+    public void awaitSettled(long epoch) {
         await("the change is committed; waiting until it is in effect on all members", () -> {
             try {
                 ClusterInfo now = confirmed();
@@ -170,10 +201,10 @@ final class ClusterChanges implements AutoCloseable {
     }
 
     /** Waits for a condition. Retries endpoints that do not answer. */
-    void await(String what, Supplier<Boolean> condition) {
+    public void await(String what, Supplier<Boolean> condition) {
         String timedOut = what + ": timed out; run 'paxoskv member list' to see the state";
         while (waits && !holds(condition)) {
-            waiting.pauseOrFail(true, what, new CommandFailure(ExitCode.UNAVAILABLE, timedOut));
+            waiting.pauseOrFail(true, what, new OperationFailure(Kind.UNAVAILABLE, timedOut));
         }
     }
 
@@ -185,16 +216,12 @@ final class ClusterChanges implements AutoCloseable {
         }
     }
 
-    void say(String what) {
+    public void say(String what) {
         waiting.say(what);
     }
 
-    boolean waits() {
-        return waits;
-    }
-
     /** Transfers the leadership; retries if a retry cannot transfer it twice. */
-    void transfer(String targetId) {
+    public void transfer(String targetId) {
         Call call = ClusterCalls.transferLeadership(targetId);
         while (true) {
             Answer answer;

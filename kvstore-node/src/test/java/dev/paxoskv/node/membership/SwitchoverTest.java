@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.members;
+package dev.paxoskv.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

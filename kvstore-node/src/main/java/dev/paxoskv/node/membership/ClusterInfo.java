@@ -1,53 +1,52 @@
-package dev.paxoskv.node.cli.members;
+package dev.paxoskv.node.membership;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
-import dev.paxoskv.node.cli.client.Received;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The cluster as a node reports it, with the whole response. */
-record ClusterInfo(Cluster node, JsonNode json) {
+public record ClusterInfo(Cluster node, JsonNode json) {
 
-    static ClusterInfo of(Answer answer) {
-        Received<Cluster> cluster = Received.of(answer, Cluster.class);
-        return new ClusterInfo(cluster.value(), cluster.json());
+    public static ClusterInfo of(Answer answer) {
+        return new ClusterInfo(answer.as(Cluster.class), Wire.tree(answer.body()));
     }
 
-    long epoch() {
+    public long epoch() {
         return node.configuration().configEpoch();
     }
 
     /** Whether the newest configuration is in force, so that the next change can start. */
-    boolean committed() {
+    public boolean committed() {
         return node.configuration().configCommitted();
     }
 
-    List<MemberInfo> members() {
+    public List<MemberInfo> members() {
         return node.configuration().members();
     }
 
-    List<String> removed() {
+    public List<String> removed() {
         return node.configuration().removed();
     }
 
     /** The leader's id; empty if unknown. */
-    String leader() {
+    public String leader() {
         return node.leader() == null ? "" : node.leader().memberId();
     }
 
-    static boolean isVoter(MemberInfo member) {
+    public static boolean isVoter(MemberInfo member) {
         return member.role().equals("voter");
     }
 
     /** Returns the member with this id. */
-    Optional<MemberInfo> member(String id) {
+    public Optional<MemberInfo> member(String id) {
         return members().stream().filter(member -> member.memberId().equals(id)).findFirst();
     }
 
@@ -73,19 +72,19 @@ record ClusterInfo(Cluster node, JsonNode json) {
     /**
      * Finds a member by name or id. Leading zeros of the id are optional.
      *
-     * @throws CommandFailure if there is none
+     * @throws OperationFailure if there is none
      */
-    MemberInfo named(String nameOrId) {
+    public MemberInfo named(String nameOrId) {
         String id = idOf(nameOrId);
         return members().stream()
                 .filter(member -> member.memberId().equals(id) || member.name().equals(nameOrId))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(
-                        ExitCode.NOT_FOUND, "the cluster has no member '" + nameOrId + "'; it has " + memberTexts()));
+                .orElseThrow(() -> new OperationFailure(
+                        Kind.NOT_FOUND, "the cluster has no member '" + nameOrId + "'; it has " + memberTexts()));
     }
 
     /** Pads a possible id to sixteen digits; returns other text unchanged. */
-    static String idOf(String text) {
+    public static String idOf(String text) {
         return text.matches("[0-9A-Fa-f]{1,16}")
                 ? "0".repeat(16 - text.length()) + text.toLowerCase(Locale.ROOT)
                 : text;
