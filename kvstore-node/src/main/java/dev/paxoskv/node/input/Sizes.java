@@ -10,13 +10,14 @@ import java.util.regex.Pattern;
  * Reads sizes: {@code 4096}, {@code 8GB}, {@code 16MiB}, {@code 1.5 GiB}. As in Kubernetes, {@code G} and {@code GB}
  * are powers of 1000, and {@code Gi} and {@code GiB} are powers of 1024. Case does not matter. A result is never negative.
  *
- * <p>All methods throw an {@link IllegalArgumentException} whose message names the value and the fix. The caller adds
+ * <p>The parsers throw an {@link IllegalArgumentException} whose message names the value and the fix. The caller adds
  * the name of the option or setting.
  */
 public final class Sizes {
     /** The bytes of one MiB. */
     public static final long MIB = 1L << 20;
 
+    private static final long KIBI = 1024;
     private static final String PREFIXES = "kmgtp";
     private static final Pattern SIZE =
             Pattern.compile("\\+?(?<number>\\d+(?:\\.\\d+)?)\\s*(?<unit>(?:(?<prefix>[kmgtp])(?<binary>i)?)?b?)");
@@ -49,6 +50,20 @@ public final class Sizes {
             throw invalid(text, "is too large; the maximum is " + Long.MAX_VALUE + " bytes");
         }
         return bytes.longValue();
+    }
+
+    /** Returns a size for people, such as {@code 1.5 MiB}. */
+    public static String text(long bytes) {
+        if (bytes < KIBI) {
+            return bytes + " B";
+        }
+        double shown = bytes;
+        int unit = -1;
+        while (shown >= KIBI && unit < 3) {
+            shown /= KIBI;
+            unit++;
+        }
+        return String.format(Locale.ROOT, "%.1f %s", shown, new String[] {"KiB", "MiB", "GiB", "TiB"}[unit]);
     }
 
     private static BigDecimal bytesOfUnit(Matcher size) {

@@ -88,6 +88,19 @@ final class PackageTable {
             entry("restclient", Set.of()),
             // a client of a cluster: changes its members
             entry("membership", Set.of("restclient", "paxos.model")),
+            // a client of a cluster: feeds an archive or saves a snapshot. Of config, it uses only addresses
+            entry(
+                    "backup",
+                    Set.of(
+                            "archive",
+                            "archive.s3",
+                            "codec",
+                            "config",
+                            "input",
+                            "paxos.model",
+                            "restclient",
+                            "scope",
+                            "snapshot")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
@@ -315,17 +328,18 @@ final class PackageTable {
                             "follow",
                             "scope",
                             "restclient",
-                            "membership")));
+                            "membership",
+                            "backup")));
 
     /** Libraries that only some packages may use, by package prefix. The longest prefix counts. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
             entry("com.exceptionfactory.jagged.", Set.of("archive.encryption")),
             entry("software.amazon.", Set.of("archive.s3")),
             // the server shares records and rules with the client, but only client processes send requests
-            entry("dev.paxoskv.client.", Set.of("cli", "etcdclient", "follow", "restclient", "membership")),
+            entry("dev.paxoskv.client.", Set.of("cli", "etcdclient", "follow", "restclient", "membership", "backup")),
             entry(
                     "dev.paxoskv.client.model.",
-                    Set.of("api.rest", "insight", "cli", "input", "restclient", "membership")),
+                    Set.of("api.rest", "insight", "cli", "input", "restclient", "membership", "backup")),
             entry(
                     "dev.paxoskv.client.internal.wire.",
                     Set.of(
@@ -338,7 +352,8 @@ final class PackageTable {
                             "cli",
                             "follow",
                             "restclient",
-                            "membership")),
+                            "membership",
+                            "backup")),
             entry(
                     "dev.paxoskv.client.internal.input.",
                     Set.of(
@@ -354,7 +369,7 @@ final class PackageTable {
                             "cli")),
             entry(
                     "dev.paxoskv.client.internal.retry.",
-                    Set.of("transport", "scope", "archive.s3", "follow", "cli", "restclient")),
+                    Set.of("transport", "scope", "archive.s3", "follow", "cli", "restclient", "backup")),
             entry("dev.paxoskv.client.internal.tls.", Set.of("service.auth", "config", "tls", "transport", "cli")),
             entry("dev.paxoskv.command.", Set.of("codec")),
             entry("dev.paxoskv.peer.", Set.of("codec", "transport")),

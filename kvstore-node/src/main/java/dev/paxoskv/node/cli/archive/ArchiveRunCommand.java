@@ -6,6 +6,9 @@ import dev.paxoskv.node.archive.Archiver;
 import dev.paxoskv.node.archive.LocationException;
 import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.archive.location.ArchiveLocation;
+import dev.paxoskv.node.backup.ArchiverEndpoint;
+import dev.paxoskv.node.backup.ArchiverTasks;
+import dev.paxoskv.node.backup.RestSource;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -119,7 +122,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
                             + Encryption.by(encryption.keys()).text());
             Archiver archiver = new Archiver(store, source, options, Clock.systemUTC(), tasks);
             try (var _ = address.isPresent() ? new ArchiverEndpoint(address.get(), archiver, tasks) : null) {
-                start(tasks, archiver, source);
+                tasks.start(archiver, source, syncInterval);
                 tasks.await();
             } catch (ArchiveException | LocationException | OperationFailure fatal) {
                 tasks.stop();
@@ -130,24 +133,6 @@ final class ArchiveRunCommand implements Callable<Integer> {
         } catch (ArchiveException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
         }
-    }
-
-    private void start(ArchiverTasks tasks, Archiver archiver, RestSource source) {
-        tasks.repeat(
-                "archive the log",
-                syncInterval,
-                SECOND.multipliedBy(2),
-                new RejectedLogins(archiver::copyLog, System::nanoTime));
-        tasks.repeat("take snapshots and tidy up", SECOND.dividedBy(4), Duration.ofMinutes(2), () -> {
-            archiver.maintain();
-            return false;
-        });
-        ArchiverProblems problems = new ArchiverProblems(archiver, tasks);
-        tasks.repeat("follow the members", SECOND.multipliedBy(3), SECOND, () -> {
-            source.remindMembers(tasks::countAndLog);
-            problems.lasting(System.currentTimeMillis()).ifPresent(source::report);
-            return false;
-        });
     }
 
     private static Duration checked(String option, Duration value) {

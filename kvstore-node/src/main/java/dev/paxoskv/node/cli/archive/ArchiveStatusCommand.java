@@ -12,6 +12,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
+import dev.paxoskv.node.input.Sizes;
 import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +93,7 @@ final class ArchiveStatusCommand implements Callable<Integer> {
         }
         lines.add("snapshots   " + catalog.snapshots().size());
         lines.add("segments    " + catalog.segments().size());
-        lines.add("size        " + SnapshotReport.size(catalog.bytes()));
+        lines.add("size        " + Sizes.text(catalog.bytes()));
         return lines;
     }
 

@@ -15,6 +15,7 @@ import dev.paxoskv.node.cli.common.Settings;
 import dev.paxoskv.node.cli.common.TlsClientOptions;
 import dev.paxoskv.node.cli.login.LoginOptions;
 import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.restclient.ClusterAccess;
 import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;
 import java.net.URI;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options that select the cluster. Every client command has them. {@link Settings} replaces missing ones. */
-public final class EndpointOptions {
+public final class EndpointOptions implements ClusterAccess {
     private static final String DEFAULT_ENDPOINT = "localhost:4000";
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
@@ -125,7 +126,7 @@ public final class EndpointOptions {
         return PaxosKvClient.over(connect());
     }
 
-    /** Creates a connection that verifies https endpoints with these options. The caller closes it. */
+    @Override
     public Http http() {
         Duration silence = timeout();
         Http http = new Http(isSecure() ? tls.read(settings()).context().getSocketFactory() : null, silence);
@@ -157,7 +158,7 @@ public final class EndpointOptions {
         return login.credentials(settings());
     }
 
-    /** Returns user and password, and asks for a missing password. Returns null if there is no user, or a token instead. */
+    @Override
     public @Nullable UserPassword askForLogin() {
         return login.passwordLogin(settings());
     }
@@ -185,7 +186,7 @@ public final class EndpointOptions {
         }
     }
 
-    /** Returns the URL of a member's HTTP address. Members announce only host and port; the scheme comes from the endpoints. */
+    @Override
     public URI member(String announced) {
         return address(announced);
     }
@@ -199,7 +200,7 @@ public final class EndpointOptions {
         return addresses().stream().anyMatch(Endpoints::isSecure);
     }
 
-    /** Returns the endpoints, or fails if one is invalid. */
+    @Override
     public List<URI> addresses() {
         List<URI> known = addresses;
         if (known == null) {
@@ -214,6 +215,7 @@ public final class EndpointOptions {
         return known;
     }
 
+    @Override
     public Duration timeout() {
         String name = timeout != null ? "--timeout" : "PAXOSKV_TIMEOUT";
         Duration given = timeout != null ? timeout : storedTimeout(name);

@@ -5,7 +5,7 @@ import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextTable;
-import dev.paxoskv.node.cli.snapshot.SnapshotReport;
+import dev.paxoskv.node.input.Sizes;
 import dev.paxoskv.node.snapshot.etcd.EtcdSummary;
 
 /**
@@ -32,7 +32,7 @@ record EtcdReport(EtcdSummary snapshot) {
                 Long.toString(snapshot.users()),
                 Long.toString(snapshot.roles()),
                 snapshot.loginRequired() ? "required" : "no",
-                SnapshotReport.size(snapshot.bytes()),
+                Sizes.text(snapshot.bytes()),
                 sha256 == null ? "none" : sha256.substring(0, 16) + "...");
         return table;
     }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextTable;
+import dev.paxoskv.node.input.Sizes;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
@@ -19,8 +20,6 @@ import java.util.Locale;
  * @param snapshot the snapshot
  */
 public record SnapshotReport(SnapshotFile.Verified snapshot, Encryption encryption) {
-    private static final long KIBI = 1024;
-
     /** Prints a table of one row, or a JSON object. */
     public void print(Console console, Output output) {
         output.print(console, table(output.isRaw()), this::json);
@@ -38,7 +37,7 @@ public record SnapshotReport(SnapshotFile.Verified snapshot, Encryption encrypti
                 Long.toString(header.compactRevision()),
                 Long.toString(header.liveEntries()),
                 Long.toString(header.historyEntries()),
-                size(snapshot.bytes()),
+                Sizes.text(snapshot.bytes()),
                 raw ? Instant.ofEpochMilli(header.takenMillis()).toString() : Times.local(header.takenMillis()),
                 snapshot.sha256().substring(0, 16) + "...");
         if (!raw) { // scripts may count its columns
@@ -76,19 +75,5 @@ public record SnapshotReport(SnapshotFile.Verified snapshot, Encryption encrypti
     public static ObjectNode withEncryption(ObjectNode json, Encryption encryption) {
         json.put("encrypted", encryption.encrypted());
         return encryption.keyId() == null ? json : json.put("key_id", encryption.keyId());
-    }
-
-    /** Returns a readable size in bytes. */
-    public static String size(long bytes) {
-        if (bytes < KIBI) {
-            return bytes + " B";
-        }
-        double shown = bytes;
-        int unit = -1;
-        while (shown >= KIBI && unit < 3) {
-            shown /= KIBI;
-            unit++;
-        }
-        return String.format(Locale.ROOT, "%.1f %s", shown, new String[] {"KiB", "MiB", "GiB", "TiB"}[unit]);
     }
 }

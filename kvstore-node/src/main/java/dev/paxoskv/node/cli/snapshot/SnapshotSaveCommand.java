@@ -6,6 +6,7 @@ import dev.paxoskv.node.archive.encryption.Age;
 import dev.paxoskv.node.archive.encryption.Encryption;
 import dev.paxoskv.node.archive.encryption.KeyMismatchException;
 import dev.paxoskv.node.archive.location.SnapshotLocation;
+import dev.paxoskv.node.backup.SnapshotDownload;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -24,6 +25,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,7 +114,9 @@ public final class SnapshotSaveCommand extends ClientCommand {
 
     private SnapshotFile.Verified save(SnapshotLocation target) throws IOException {
         try (SnapshotOutput out = target.write(parents, encryption.keysToWrite(console))) {
-            SnapshotFile.Verified saved = new SnapshotDownload(endpoints, out, console, rescue).run();
+            Supplier<SnapshotSink> progress = () -> new SnapshotProgress(console, SnapshotSink.NONE);
+            SnapshotFile.Verified saved =
+                    new SnapshotDownload(endpoints, out, console.err()::println, progress, rescue).run();
             requireFree(target);
             out.complete(verify ? written -> requireSame(target, written, saved) : null);
             return saved;

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.snapshot;
+package dev.paxoskv.node.backup;
 
 import dev.paxoskv.node.input.Causes;
 import java.io.FilterInputStream;

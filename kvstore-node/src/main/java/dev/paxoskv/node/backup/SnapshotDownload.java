@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.snapshot;
+package dev.paxoskv.node.backup;
 
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
@@ -8,11 +8,11 @@ import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.node.archive.SnapshotOutput;
-import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.input.Sizes;
+import dev.paxoskv.node.restclient.ClusterAccess;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
@@ -28,32 +28,42 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Downloads a snapshot from the first of several endpoints that delivers it completely. After a failed transfer, the
  * download starts again at the next endpoint, whose snapshot is a different one. After a broken connection, all endpoints
  * get further attempts. Used by one thread.
  */
-final class SnapshotDownload {
+public final class SnapshotDownload {
     private static final int BUFFER_BYTES = 1 << 20;
     private static final int LONGEST_PROBLEM = 64 << 10;
     private static final int ROUNDS = 4;
 
-    private final EndpointOptions endpoints;
+    private final ClusterAccess endpoints;
     private final SnapshotOutput out;
-    private final Console console;
+    private final Consumer<String> progress;
+    private final Supplier<SnapshotSink> sinks;
     private final boolean rescue;
     private boolean connectionBroke;
 
-    SnapshotDownload(EndpointOptions endpoints, SnapshotOutput out, Console console, boolean rescue) {
+    /** Each transfer passes its content to a new sink, which can show how far it is. */
+    public SnapshotDownload(
+            ClusterAccess endpoints,
+            SnapshotOutput out,
+            Consumer<String> progress,
+            Supplier<SnapshotSink> sinks,
+            boolean rescue) {
         this.rescue = rescue;
         this.endpoints = endpoints;
         this.out = out;
-        this.console = console;
+        this.progress = progress;
+        this.sinks = sinks;
     }
 
     /** Downloads and verifies the snapshot. A failure to write is an {@link IOException}. */
-    SnapshotFile.Verified run() throws IOException {
+    public SnapshotFile.Verified run() throws IOException {
         Set<String> rejections = new LinkedHashSet<>();
         RetryPolicy rounds = RetryPolicy.exponential(Duration.ofSeconds(1), Duration.ofSeconds(2))
                 .withImmediateFirstRetry()
@@ -68,13 +78,12 @@ final class SnapshotDownload {
                     }
                 }
                 if (!connectionBroke || !rounds.mayRetry()) {
-                    throw new CommandFailure(
-                            ExitCode.UNAVAILABLE,
+                    throw new OperationFailure(
+                            Kind.UNAVAILABLE,
                             "no endpoint delivered the snapshot\n  " + String.join("\n  ", rejections));
                 }
-                console.err()
-                        .println("warning: the download failed; starting attempt " + (rounds.attempt() + 1) + " of "
-                                + ROUNDS);
+                progress.accept(
+                        "warning: the download failed; starting attempt " + (rounds.attempt() + 1) + " of " + ROUNDS);
             } while (rounds.pause());
         }
         throw new InterruptedIOException("the download was interrupted");
@@ -93,13 +102,12 @@ final class SnapshotDownload {
 
     private SnapshotFile.Verified receive(InputStream body) throws IOException, Broken {
         try (CopyingInput copy = new CopyingInput(body, out)) {
-            return SnapshotFile.read(
-                    new BufferedInputStream(copy, BUFFER_BYTES), new SnapshotProgress(console, SnapshotSink.NONE));
+            return SnapshotFile.read(new BufferedInputStream(copy, BUFFER_BYTES), sinks.get());
         } catch (SnapshotException damaged) {
             throw new Broken(String.valueOf(damaged.getMessage()));
         } catch (CopyingInput.ReadFailure e) {
             connectionBroke = true;
-            throw new Broken("connection lost after " + SnapshotReport.size(out.length()) + ": " + e.getMessage());
+            throw new Broken("connection lost after " + Sizes.text(out.length()) + ": " + e.getMessage());
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.archive;
+package dev.paxoskv.node.backup;
 
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.s3.Bucket;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Ends an archiver whose credentials the cluster or the bucket keeps rejecting. Only a new process gets new variables, such as
  * those of a Kubernetes Secret. Members keep their log meanwhile, so the restart leaves no gap.
  */
-final class RejectedLogins implements RepeatedTasks.Task {
+public final class RejectedLogins implements RepeatedTasks.Task {
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final RepeatedTasks.Task task;
@@ -59,7 +59,8 @@ final class RejectedLogins implements RepeatedTasks.Task {
         return status == 401 || status == 403;
     }
 
-    static boolean isRejection(@Nullable Throwable failure) {
+    /** Whether a failure or one of its causes is a rejection of credentials. */
+    public static boolean isRejection(@Nullable Throwable failure) {
         return failure instanceof RejectedException
                 || Bucket.rejectsCredentials(failure)
                 || (failure != null && isRejection(failure.getCause()));

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.archive;
+package dev.paxoskv.node.backup;
 
 import dev.paxoskv.node.archive.Archiver;
 import dev.paxoskv.node.input.Times;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Says what is wrong with an archiver, for its status, its metrics and the members. */
-final class ArchiverProblems {
+public final class ArchiverProblems {
     private static final Duration LONGEST_SNAPSHOT = Duration.ofHours(1);
     private static final Duration LONGEST_LAG = Duration.ofMinutes(2);
 
@@ -20,13 +20,13 @@ final class ArchiverProblems {
     private long started;
     private long lastHealthy;
 
-    ArchiverProblems(Archiver archiver, ArchiverTasks tasks) {
+    public ArchiverProblems(Archiver archiver, ArchiverTasks tasks) {
         this.archiver = archiver;
         this.tasks = tasks;
     }
 
     /** Returns what fails at present; empty if nothing does. Thread-safe. */
-    String current() {
+    public String current() {
         Archiver.Health health = archiver.health();
         List<String> problems = new ArrayList<>(List.of(tasks.error()));
         health.damage().stream().findFirst().ifPresent(problems::add);
@@ -38,7 +38,7 @@ final class ArchiverProblems {
     }
 
     /** Returns a problem that has lasted a while, which includes a lag without an error. One thread calls it regularly. */
-    Optional<String> lasting(long now) {
+    public Optional<String> lasting(long now) {
         if (started == 0) {
             started = now;
             lastHealthy = now;

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.archive;
+package dev.paxoskv.node.backup;
 
 import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
@@ -12,11 +12,11 @@ import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberList;
 import dev.paxoskv.node.archive.ArchiveException;
 import dev.paxoskv.node.archive.ArchiveSource;
-import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.codec.MalformedException;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.restclient.ClusterAccess;
 import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.snapshot.SnapshotFormat;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the log and snapshots from any member. It learns the members from the cluster, so it continues when all that it was
  * given have been replaced. {@link #remindMembers} is for a third thread.
  */
-final class RestSource implements ArchiveSource, AutoCloseable {
+public final class RestSource implements ArchiveSource, AutoCloseable {
     private static final Call SNAPSHOT = StoreCalls.snapshot(SnapshotFormat.NEWEST.number());
     private static final int MOST_ANSWER_BYTES = 64 << 20;
     private static final int LONGEST_ERROR = 400;
@@ -54,7 +54,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     /** How long a member that does not answer may have what the others lack. No later point is archived meanwhile. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final EndpointOptions options;
+    private final ClusterAccess access;
     private final LongSupplier nanoTime;
     private final List<URI> given;
     private final Map<URI, Integer> failedReminders = new HashMap<>();
@@ -67,19 +67,19 @@ final class RestSource implements ArchiveSource, AutoCloseable {
     private int snapshots;
     private @Nullable Long lackingSince;
 
-    RestSource(EndpointOptions options, LongSupplier nanoTime) {
+    public RestSource(ClusterAccess access, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.options = options;
-        given = options.addresses();
+        this.access = access;
+        given = access.addresses();
         current = given.getFirst();
-        options.askForLogin();
-        reading = impatient(options);
-        reminding = impatient(options);
+        access.askForLogin();
+        reading = impatient(access);
+        reminding = impatient(access);
     }
 
-    private static Http impatient(EndpointOptions options) {
-        Http http = options.http();
-        http.setTimeout(Collections.min(List.of(LONGEST_SILENCE, options.timeout())));
+    private static Http impatient(ClusterAccess access) {
+        Http http = access.http();
+        http.setTimeout(Collections.min(List.of(LONGEST_SILENCE, access.timeout())));
         return http;
     }
 
@@ -169,7 +169,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         }
     }
 
-    /** Returns a successful response. A rejected login ends the command only at its start. */
+    /** Returns a successful response. A rejected login ends the archiver only at its start. */
     private HttpReply send(Http http, URI endpoint, Call call) throws IOException {
         int status = 0;
         try {
@@ -204,7 +204,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
         List<URI> endpoints = new ArrayList<>(endpoints());
         Collections.rotate(endpoints, snapshots++);
         List<String> failures = new ArrayList<>();
-        Http http = options.http();
+        Http http = access.http();
         for (URI endpoint : endpoints) {
             try {
                 return new FilterInputStream(send(http, endpoint, SNAPSHOT).body()) {
@@ -243,7 +243,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
                 if (LogPage.decode(status).cluster() == cluster && info.configEpoch() > newestEpoch) {
                     newest = info.members().stream()
                             .filter(member -> !member.httpAddress().isEmpty())
-                            .map(member -> options.member(member.httpAddress()))
+                            .map(member -> access.member(member.httpAddress()))
                             .toList();
                     newestEpoch = info.configEpoch();
                 }
@@ -278,7 +278,7 @@ final class RestSource implements ArchiveSource, AutoCloseable {
      * Reports why the archiver ends, if the members have heard from it. Otherwise one that a service restarts again and again would
      * look alive. Call it after the other threads have ended.
      */
-    void reportExit(String reason) {
+    public void reportExit(String reason) {
         if (wanted != 0) {
             report("it has exited: " + reason);
         }

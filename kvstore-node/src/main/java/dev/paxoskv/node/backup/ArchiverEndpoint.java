@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.archive;
+package dev.paxoskv.node.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,10 +7,10 @@ import com.sun.net.httpserver.HttpServer;
 import dev.paxoskv.client.internal.wire.ArchiverStatus;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.archive.Archiver;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.config.Address;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheus.PrometheusConfig;
@@ -24,7 +24,7 @@ import java.util.function.ToDoubleFunction;
 
 /** Serves the metrics, the health and the status of an archiver over plain HTTP. They contain no keys or values. */
 @SuppressWarnings("deprecation") // this version of Quarkus provides this registry
-final class ArchiverEndpoint implements AutoCloseable {
+public final class ArchiverEndpoint implements AutoCloseable {
     private static final Duration OLDEST_WHEN_READY = Duration.ofMinutes(1);
     private static final double MILLIS = 1000;
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -34,7 +34,7 @@ final class ArchiverEndpoint implements AutoCloseable {
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final HttpServer server;
 
-    ArchiverEndpoint(Address address, Archiver archiver, ArchiverTasks tasks) {
+    public ArchiverEndpoint(Address address, Archiver archiver, ArchiverTasks tasks) {
         this.archiver = archiver;
         problems = new ArchiverProblems(archiver, tasks);
         gauge("latest.restorable.timestamp.seconds", "The newest restorable time", now -> now.toMillis() / MILLIS);
@@ -63,7 +63,7 @@ final class ArchiverEndpoint implements AutoCloseable {
         try {
             server = HttpServer.create(socket(address), 0, "/", this::serve);
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot listen on " + address + ": " + Causes.of(e));
+            throw new OperationFailure(Kind.FAILED, "cannot listen on " + address + ": " + Causes.of(e));
         }
         server.setExecutor(Thread::startVirtualThread); // a slow client must not block the probes
         server.start();

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.archive;
+package dev.paxoskv.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
