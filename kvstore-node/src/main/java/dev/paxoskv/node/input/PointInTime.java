@@ -27,6 +27,16 @@ public sealed interface PointInTime {
     /** Returns a form that means the same in every time zone, and that both parsers read. */
     String text();
 
+    /** Names the state that this point has selected. The age shows a wrong day or time zone. */
+    default String describe(long revision) {
+        String name = "revision " + revision;
+        return switch (this) {
+            case Revision _ -> name;
+            case Time(Instant time) -> name + ", the state at " + Times.withAge(time.toEpochMilli());
+            case Ago(Duration distance) -> new Time(Instant.now().minus(distance)).describe(revision);
+        };
+    }
+
     /** The state after a revision, which is at least 1. */
     record Revision(long revision) implements PointInTime {
         @Override

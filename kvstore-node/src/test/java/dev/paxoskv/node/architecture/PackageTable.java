@@ -101,6 +101,8 @@ final class PackageTable {
                             "restclient",
                             "scope",
                             "snapshot")),
+            // a client of a cluster: finds an old state in its history or a backup, and writes it back
+            entry("undo", Set.of("archive", "input", "kubernetes.undo", "restclient", "revert", "statemachine")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
@@ -329,17 +331,20 @@ final class PackageTable {
                             "scope",
                             "restclient",
                             "membership",
-                            "backup")));
+                            "backup",
+                            "undo")));
 
     /** Libraries that only some packages may use, by package prefix. The longest prefix counts. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
             entry("com.exceptionfactory.jagged.", Set.of("archive.encryption")),
             entry("software.amazon.", Set.of("archive.s3")),
             // the server shares records and rules with the client, but only client processes send requests
-            entry("dev.paxoskv.client.", Set.of("cli", "etcdclient", "follow", "restclient", "membership", "backup")),
+            entry(
+                    "dev.paxoskv.client.",
+                    Set.of("cli", "etcdclient", "follow", "restclient", "membership", "backup", "undo")),
             entry(
                     "dev.paxoskv.client.model.",
-                    Set.of("api.rest", "insight", "cli", "input", "restclient", "membership", "backup")),
+                    Set.of("api.rest", "insight", "cli", "input", "restclient", "membership", "backup", "undo")),
             entry(
                     "dev.paxoskv.client.internal.wire.",
                     Set.of(
@@ -353,7 +358,8 @@ final class PackageTable {
                             "follow",
                             "restclient",
                             "membership",
-                            "backup")),
+                            "backup",
+                            "undo")),
             entry(
                     "dev.paxoskv.client.internal.input.",
                     Set.of(

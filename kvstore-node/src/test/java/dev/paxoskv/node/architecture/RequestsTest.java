@@ -22,6 +22,7 @@ class RequestsTest {
             "src/main/java/dev/paxoskv/node/restclient",
             "src/main/java/dev/paxoskv/node/membership",
             "src/main/java/dev/paxoskv/node/backup",
+            "src/main/java/dev/paxoskv/node/undo",
             "../kvstore-operator/src/main/java");
 
     /** A method, a route or a parameter. Callers add only the size and the cursor of a page. */

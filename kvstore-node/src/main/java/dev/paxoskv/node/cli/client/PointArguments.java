@@ -7,10 +7,7 @@ import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.PointInTime;
-import dev.paxoskv.node.input.Times;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -35,17 +32,6 @@ public final class PointArguments {
                 throw new TypeConversionException(invalid.getMessage());
             }
         }
-    }
-
-    /** Names the state that a point has selected. The age shows a wrong day or time zone. */
-    public static String describe(PointInTime point, long revision) {
-        String name = "revision " + revision;
-        return switch (point) {
-            case PointInTime.Revision _ -> name;
-            case PointInTime.Time(Instant time) -> name + ", the state at " + Times.withAge(time.toEpochMilli());
-            case PointInTime.Ago(Duration distance) ->
-                describe(new PointInTime.Time(Instant.now().minus(distance)), revision);
-        };
     }
 
     /** Returns the revision of a point. Ask once for a command, because a distance means a later time each time. */

@@ -43,7 +43,7 @@ final class ReadFlags {
             }
             revision = PointArguments.resolve(client, at, unusual);
             if (!(at instanceof PointInTime.Revision)) {
-                console.err().println("reading " + PointArguments.describe(at, revision));
+                console.err().println("reading " + at.describe(revision));
             }
             at = null;
         }

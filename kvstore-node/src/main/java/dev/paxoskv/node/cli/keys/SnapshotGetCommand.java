@@ -113,8 +113,7 @@ public final class SnapshotGetCommand implements Callable<Integer> {
         input.of(console).use(range, work, hashCheck, backup -> {
             PointInTime point = Objects.requireNonNullElse(at, Backup.END);
             try (PastKeys state = backup.keysAt(point, Clock.systemUTC(), work.path())) {
-                console.err()
-                        .println("reading " + PointArguments.describe(point, state.revision()) + "; " + backup.end());
+                console.err().println("reading " + point.describe(state.revision()) + "; " + backup.end());
                 print(state.in(range), state.revision());
             }
         });

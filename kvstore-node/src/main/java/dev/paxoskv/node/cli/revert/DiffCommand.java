@@ -12,6 +12,9 @@ import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.undo.ClusterKeys;
+import dev.paxoskv.node.undo.Differences;
+import dev.paxoskv.node.undo.SourceChoice;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,9 +66,10 @@ public final class DiffCommand extends ClientCommand {
     @Override
     public Integer call() {
         PointInTime point = keys.point("--from", past.orOfSnapshot(from, keys.selection()));
-        try (ClusterKeys client = new ClusterKeys(endpoints, console)) {
-            Differences differences = new Differences(console, client, keys.selection(), point, this::print);
-            past.compare(console, client, differences);
+        try (ClusterKeys client = new ClusterKeys(endpoints.connect(), console.err()::println)) {
+            Differences differences =
+                    new Differences(console.err()::println, client, keys.selection(), point, this::print);
+            new SourceChoice(console.err()::println, client, past.source(console), differences).compare();
             console.out().flush();
             console.err().println("compared with " + differences.description());
         }

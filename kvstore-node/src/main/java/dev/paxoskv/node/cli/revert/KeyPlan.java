@@ -11,6 +11,9 @@ import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.PlanSize;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
+import dev.paxoskv.node.undo.ClusterKeys;
+import dev.paxoskv.node.undo.Differences;
+import dev.paxoskv.node.undo.SourceChoice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -61,8 +64,8 @@ final class KeyPlan {
     long into(Path file, Past past, Selection selection, PointInTime point) throws IOException {
         Differences differences;
         try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
-            differences = new Differences(console, client, selection, point, each -> add(plan, each));
-            past.compare(console, client, differences);
+            differences = new Differences(console.err()::println, client, selection, point, each -> add(plan, each));
+            new SourceChoice(console.err()::println, client, past.source(console), differences).compare();
             plan.finish();
         }
         report.omitted(seen);
@@ -109,7 +112,7 @@ final class KeyPlan {
     /** Each author costs a request, so a terminal gets only the first ones by default. */
     private @Nullable String authorOf(Difference difference) {
         String author = authors.isShown(seen <= RevertReport.SHOWN_LINES)
-                ? client.lastAuthor(difference)
+                ? client.lastChange(difference).map(AuthorColumn::of).orElse(AuthorColumn.UNKNOWN)
                 : AuthorColumn.UNKNOWN;
         return authors.isShown(!author.equals(AuthorColumn.UNKNOWN)) ? author : null;
     }

@@ -15,6 +15,9 @@ import dev.paxoskv.node.revert.Difference.Action;
 import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
+import dev.paxoskv.node.undo.ClusterKeys;
+import dev.paxoskv.node.undo.LastValues;
+import dev.paxoskv.node.undo.StateBeforeDeletion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -45,10 +48,12 @@ record KubernetesPlan(
     /** Shows the plan, writes it to a file, and returns the number of its writes. */
     long into(Path file) throws IOException {
         try (LastValues values = new LastValues(Selection.below(target.prefix()), past.workDirectory(), _ -> {})) {
-            Made made = new StateBeforeDeletion<>(console, client, past, target, (then, revision, point) -> {
-                        UndoPlan plan = Planner.plan(target, revision, then, client.state(null), values::add);
-                        return new Made(plan, revision, point);
-                    })
+            StateBeforeDeletion.Use<Made> planning = (then, revision, point) -> {
+                UndoPlan plan = Planner.plan(target, revision, then, client.state(null), values::add);
+                return new Made(plan, revision, point);
+            };
+            Made made = new StateBeforeDeletion<>(
+                            console.err()::println, client, past.source(console), target, planning)
                     .use(to);
             if (!report.isDryRun()) {
                 write(made, values, file);

@@ -10,6 +10,8 @@ import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.PlanFile.Progress;
+import dev.paxoskv.node.undo.ClusterKeys;
+import dev.paxoskv.node.undo.KubernetesWrites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

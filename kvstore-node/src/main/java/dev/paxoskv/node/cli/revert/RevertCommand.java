@@ -12,6 +12,7 @@ import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.kubernetes.undo.Target;
 import dev.paxoskv.node.revert.Selection;
+import dev.paxoskv.node.undo.ClusterKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -129,7 +130,7 @@ public final class RevertCommand extends ClientCommand {
         checkOptions(target != null);
         Duration pause = kubernetes.pause(target != null || resume != null);
         RevertReport report = new RevertReport(console, output, dryRun);
-        try (ClusterKeys client = new ClusterKeys(endpoints, console)) {
+        try (ClusterKeys client = new ClusterKeys(endpoints.connect(), console.err()::println)) {
             PlanExecution execution = new PlanExecution(console, client, report, pause);
             if (resume != null) {
                 return execution.run(resume);

@@ -1,10 +1,10 @@
-package dev.paxoskv.node.cli.revert;
+package dev.paxoskv.node.undo;
 
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.kubernetes.undo.Hazards;
 import dev.paxoskv.node.kubernetes.undo.Refusal;
 import dev.paxoskv.node.kubernetes.undo.Target;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.Step;
@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * The cluster for the plan of a namespace or CRD. Each transaction has the condition that this target is missing, or, after
  * its stage, that it is the one that returned. Writes throw a {@link Refusal} if the plan is no longer safe.
  */
-final class KubernetesWrites implements Batches.Store {
+public final class KubernetesWrites implements Batches.Store {
     private final ClusterKeys client;
     private final PlanFile.Anchor anchor;
     private final Target target;
     private final Duration pause;
     private int stage;
 
-    KubernetesWrites(ClusterKeys client, PlanFile.Anchor anchor, Duration pause) {
+    public KubernetesWrites(ClusterKeys client, PlanFile.Anchor anchor, Duration pause) {
         this.client = client;
         this.anchor = anchor;
         this.target = Target.ofKey(anchor.key());
@@ -40,7 +40,7 @@ final class KubernetesWrites implements Batches.Store {
             Thread.sleep(stage > 0 || anchor.stage() < 0 ? pause : Duration.ZERO);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.UNAVAILABLE, "interrupted between two stages");
+            throw new OperationFailure(Kind.UNAVAILABLE, "interrupted between two stages");
         }
     }
 

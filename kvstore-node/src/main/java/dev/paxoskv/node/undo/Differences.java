@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.revert;
+package dev.paxoskv.node.undo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,17 +9,15 @@ import dev.paxoskv.node.archive.DamagedFileException;
 import dev.paxoskv.node.archive.LoadedSnapshot;
 import dev.paxoskv.node.archive.PastKeys;
 import dev.paxoskv.node.archive.UnreachablePointException;
-import dev.paxoskv.node.cli.client.OneLine;
-import dev.paxoskv.node.cli.client.PointArguments;
-import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.cli.revert.ClusterKeys.NoHistoryException;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.input.Visible;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.KeyRange;
+import dev.paxoskv.node.undo.ClusterKeys.NoHistoryException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -31,8 +29,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the selected keys at a point with the current ones, in key order. */
-final class Differences {
-    private final Console console;
+public final class Differences {
+    private final Consumer<String> progress;
     private final ClusterKeys client;
     private final Selection selection;
     private final PointInTime point;
@@ -45,13 +43,13 @@ final class Differences {
     /** Who made the revision to undo. */
     private Author author = Author.UNKNOWN;
 
-    Differences(
-            Console console,
+    public Differences(
+            Consumer<String> progress,
             ClusterKeys client,
             Selection selection,
             PointInTime point,
             Consumer<Difference> receiver) {
-        this.console = console;
+        this.progress = progress;
         this.client = client;
         this.selection = selection;
         this.point = point;
@@ -63,12 +61,12 @@ final class Differences {
     }
 
     /** The revision of the point; 0 until it is known. */
-    long revision() {
+    public long revision() {
         return revision;
     }
 
     /** Names the chosen state with its time and age. */
-    String description() {
+    public String description() {
         return description;
     }
 
@@ -118,7 +116,7 @@ final class Differences {
      * @param isOwn whether it is of this cluster, whose history then continues it
      */
     void fromArchive(Backup backup, boolean isOwn, Path work) throws IOException {
-        console.err().println("reading the " + backup.kind() + " of " + backup.origin());
+        progress.accept("reading the " + backup.kind() + " of " + backup.origin());
         if (selection.followsDeletions()) {
             deletionsFrom(backup, isOwn, work);
         } else {
@@ -239,8 +237,7 @@ final class Differences {
                         + ", or is already undone");
             }
         } else {
-            description = PointArguments.describe(point, revision)
-                    + (point instanceof PointInTime.Revision ? ", " + when : "");
+            description = point.describe(revision) + (point instanceof PointInTime.Revision ? ", " + when : "");
             if (selection.followsDeletions() && !begun) {
                 warn("there is no deletion of " + selected() + " to undo; check the spelling and the point"
                         + (selection.oneKey() ? ", or use --prefix" : ""));
@@ -251,7 +248,7 @@ final class Differences {
     private String authorText() {
         String user = author.user();
         return user != null
-                ? ", made by the user " + OneLine.of(user)
+                ? ", made by the user " + Visible.stored(user)
                 : author.leaseExpired() ? ", made by the expiry of a lease" : "";
     }
 
@@ -263,6 +260,6 @@ final class Differences {
     }
 
     private void warn(String text) {
-        console.err().println("warning: " + text);
+        progress.accept("warning: " + text);
     }
 }

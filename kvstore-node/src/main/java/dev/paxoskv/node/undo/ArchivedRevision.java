@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.revert;
+package dev.paxoskv.node.undo;
 
 import dev.paxoskv.node.archive.ChangeLog;
 import dev.paxoskv.node.archive.Gap;

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.revert;
+package dev.paxoskv.node.undo;
 
 import dev.paxoskv.client.DiffOptions;
 import dev.paxoskv.client.Keys;
@@ -21,9 +21,6 @@ import dev.paxoskv.client.model.DiffPage;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.client.model.TxnResult;
-import dev.paxoskv.node.cli.client.AuthorColumn;
-import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.kubernetes.undo.State;
 import dev.paxoskv.node.restclient.BulkWrites;
@@ -45,22 +42,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster as {@code diff} and {@code revert} use it. They need permissions only for the prefix. Used by one thread. */
-final class ClusterKeys implements Batches.Store, AutoCloseable {
+public final class ClusterKeys implements Batches.Store, AutoCloseable {
 
     private static final Set<String> NO_HISTORY = Set.of("compacted", "time_unknown");
     private static final int NAMES_AT_ONCE = 5_000;
 
     private final RestClient client;
     private final RestClient history;
-    private final Console console;
+    private final Consumer<String> progress;
 
-    ClusterKeys(EndpointOptions endpoints, Console console) {
-        this.client = endpoints.connect();
+    /** Takes over a client, and closes it in the end. */
+    public ClusterKeys(RestClient client, Consumer<String> progress) {
+        this.client = client;
         this.history = client.observed(ClusterKeys::requireHistory);
-        this.console = console;
+        this.progress = progress;
     }
 
-    String clusterId() {
+    public String clusterId() {
         return client.send(ClusterCalls.CONFIRMED_VIEW, Cluster.class).clusterId();
     }
 
@@ -102,17 +100,15 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
         return lookUp(KeyCalls.revision(revision, null), RevisionTime.class);
     }
 
-    /** Names who made the newer state of a key. For a missing key, that is who deleted it last. */
-    String lastAuthor(Difference difference) {
+    /** Returns the change that made the newer state of a key, if it is known. For a missing key, that is its last deletion. */
+    public Optional<HistoryPage.Version> lastChange(Difference difference) {
         KeyValue now = difference.after();
         Call call = KeyCalls.history(Bytes.of(difference.key()))
                 .with("limit", 1)
                 .with("cursor", now == null ? null : Long.toString(now.modRevision()));
         return lookUp(call, HistoryPage.class)
                 .flatMap(page -> page.items().stream().findFirst())
-                .filter(last -> now == null ? last.deleted() : last.modRevision() == now.modRevision())
-                .map(AuthorColumn::of)
-                .orElse(AuthorColumn.UNKNOWN);
+                .filter(last -> now == null ? last.deleted() : last.modRevision() == now.modRevision());
     }
 
     /** Asks for a detail that a plan can do without. */
@@ -154,9 +150,8 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
         requireHistory(answer);
         DiffPage page = answer.isSuccess() ? answer.as(DiffPage.class) : null;
         if (page != null && page.cursor() == null && page.atomic() == null) {
-            console.err()
-                    .println("warning: this member has an older release: a key that was written between the point and"
-                            + " its deletion gets an older value, or stays missing; use an upgraded member");
+            progress.accept("warning: this member has an older release: a key that was written between the point and"
+                    + " its deletion gets an older value, or stays missing; use an upgraded member");
         }
     }
 
@@ -183,7 +178,7 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
      *
      * @param revision null for the current one
      */
-    State state(@Nullable Long revision) {
+    public State state(@Nullable Long revision) {
         return new State() {
             @Override
             public Iterator<KeyValue> range(byte[] from, byte[] to, boolean withValues) {
@@ -265,13 +260,13 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
     }
 
     private boolean commit(TxnBody transaction) {
-        return BulkWrites.commitIfAdmitted(client, console.err()::println, transaction)
+        return BulkWrites.commitIfAdmitted(client, progress, transaction)
                 .orElseThrow(Batches.TooLargeException::new)
                 .succeeded();
     }
 
     /** Writes without a retry after an unknown outcome, so false means that nothing was written. */
-    boolean writeOnce(List<Step> steps) {
+    public boolean writeOnce(List<Step> steps) {
         return client.send(KeyCalls.txn(Wire.write(transaction(steps, List.of()))), TxnResult.class)
                 .succeeded();
     }
@@ -295,8 +290,7 @@ final class ClusterKeys implements Batches.Store, AutoCloseable {
     @Override
     public @Nullable KeyValue read(byte[] key) {
         TxnBody.Step get = new TxnBody.Step(null, null, new TxnBody.Get(only(Bytes.of(key)), null, null));
-        TxnResult read =
-                BulkWrites.commit(client, console.err()::println, new TxnBody(List.of(), List.of(get), List.of()));
+        TxnResult read = BulkWrites.commit(client, progress, new TxnBody(List.of(), List.of(get), List.of()));
         return read.results().stream()
                 .flatMap(result -> result.items().stream())
                 .findFirst()

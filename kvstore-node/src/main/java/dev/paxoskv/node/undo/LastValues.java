@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.revert;
+package dev.paxoskv.node.undo;
 
 import dev.paxoskv.node.archive.ChangeLog;
 import dev.paxoskv.node.archive.Gap;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * The last known state of each key, whether or not it was deleted afterwards. The keys are in memory, and the values in a
  * temporary file that only its owner can read. Its failures are {@link LocationException}s. Used by one thread.
  */
-final class LastValues implements ChangeLog.Reader, Closeable {
+public final class LastValues implements ChangeLog.Reader, Closeable {
     /** The revisions, the version and the lease. */
     private static final int NUMBER_BYTES = 4 * Long.BYTES;
 
@@ -44,7 +44,7 @@ final class LastValues implements ChangeLog.Reader, Closeable {
     /** A key keeps its place while its values fit, so the file does not grow with the number of writes. */
     private record Place(long position, int room, int length) {}
 
-    LastValues(Selection selection, Path work, Consumer<String> warnings) {
+    public LastValues(Selection selection, Path work, Consumer<String> warnings) {
         this.selection = selection;
         this.warnings = warnings;
         this.work = work;
@@ -60,7 +60,7 @@ final class LastValues implements ChangeLog.Reader, Closeable {
     }
 
     /** Replaces what is known of a key. */
-    void add(KeyValue entry) {
+    public void add(KeyValue entry) {
         if (selection.oneKey() && !Arrays.equals(entry.key(), selection.prefix())) {
             return;
         }
@@ -90,7 +90,7 @@ final class LastValues implements ChangeLog.Reader, Closeable {
     }
 
     /** Returns the value of a key that was added. */
-    byte[] valueOf(byte[] key) {
+    public byte[] valueOf(byte[] key) {
         return read(key, Objects.requireNonNull(places.get(key))).value();
     }
 

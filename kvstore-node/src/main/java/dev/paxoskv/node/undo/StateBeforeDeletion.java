@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.revert;
+package dev.paxoskv.node.undo;
 
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.Backup;
@@ -8,25 +8,24 @@ import dev.paxoskv.node.archive.Gap;
 import dev.paxoskv.node.archive.Part;
 import dev.paxoskv.node.archive.PastKeys;
 import dev.paxoskv.node.archive.UnreachablePointException;
-import dev.paxoskv.node.cli.client.PointArguments;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.revert.ClusterKeys.NoHistoryException;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.kubernetes.undo.Deletions;
 import dev.paxoskv.node.kubernetes.undo.State;
 import dev.paxoskv.node.kubernetes.undo.Target;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.KeyRange;
+import dev.paxoskv.node.undo.ClusterKeys.NoHistoryException;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,18 +33,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the result of that use
  */
-final class StateBeforeDeletion<T> {
+public final class StateBeforeDeletion<T> {
     private static final String BEFORE = ", the last one before the deletion began";
 
     /** The work with the state. It is repeated with a backup if the cluster compacts the state meanwhile. */
-    interface Use<T> {
+    public interface Use<T> {
         /** Works with a state, which {@code point} describes for people. */
         T of(State then, long revision, String point);
     }
 
-    private final Console console;
+    private final Consumer<String> progress;
     private final ClusterKeys client;
-    private final Past past;
+    private final BackupSource backups;
     private final Target target;
     private final Use<T> use;
     private final Clock clock = Clock.systemUTC();
@@ -55,23 +54,24 @@ final class StateBeforeDeletion<T> {
 
     private @Nullable T result;
 
-    StateBeforeDeletion(Console console, ClusterKeys client, Past past, Target target, Use<T> use) {
-        this.console = console;
+    public StateBeforeDeletion(
+            Consumer<String> progress, ClusterKeys client, BackupSource backups, Target target, Use<T> use) {
+        this.progress = progress;
         this.client = client;
-        this.past = past;
+        this.backups = backups;
         this.target = target;
         this.use = use;
     }
 
     /** @param to null for the last revision before the deletion, or the point of a snapshot */
-    T use(@Nullable PointInTime to) {
+    public T use(@Nullable PointInTime to) {
         KeyValue now = client.read(target.key());
         if (now != null && target.isTerminating(now.value())) {
             throw target.stillTerminating();
         }
         present = now == null ? 0 : now.createRevision();
-        if (past.isGiven()) {
-            past.open(console, client, KeyRange.ofPrefix(target.prefix()), backup -> useEither(backup, to));
+        if (backups.isGiven()) {
+            backups.opener().open(client, KeyRange.ofPrefix(target.prefix()), backup -> useEither(backup, to));
         } else {
             var _ = useCluster(to);
         }
@@ -81,30 +81,30 @@ final class StateBeforeDeletion<T> {
         return result;
     }
 
-    /** Chooses the source as {@link Past} does for other keys. */
+    /** Chooses the source as {@link SourceChoice} does for other keys. */
     private void useEither(Backup backup, @Nullable PointInTime to) throws IOException {
         boolean clusterFirst = backup instanceof Archive && !(to instanceof PointInTime.Time);
         if (clusterFirst && useCluster(to)) {
             return;
         }
-        console.err().println(backup.end());
+        progress.accept(backup.end());
         if (to == null && backup instanceof Archive archive) {
             search(archive);
             return;
         }
-        try (PastKeys keys = backup.keysAt(to == null ? Backup.END : to, clock, past.workDirectory())) {
+        try (PastKeys keys = backup.keysAt(to == null ? Backup.END : to, clock, backups.workDirectory())) {
             result = use.of(stateOf(keys), keys.revision(), describe(to, keys.revision(), keys.written()));
         } catch (UnreachablePointException missing) {
             if (clusterFirst || !useCluster(to)) {
                 throw missing;
             }
-            console.err().println("warning: used the cluster's history, because " + missing.getMessage());
+            progress.accept("warning: used the cluster's history, because " + missing.getMessage());
         }
     }
 
     /** Returns false if the history does not have the state. */
     private boolean useCluster(@Nullable PointInTime to) {
-        if (past.isOfOtherCluster()) {
+        if (backups.isOfOtherCluster()) {
             return false;
         }
         try {
@@ -131,7 +131,7 @@ final class StateBeforeDeletion<T> {
 
     /** Goes back from snapshot to snapshot, so that a recent deletion does not need a replay of the whole archive. */
     private void search(Archive archive) throws IOException {
-        console.err().println("searching the archive of cluster " + archive.cluster() + " for the deletion");
+        progress.accept("searching the archive of cluster " + archive.cluster() + " for the deletion");
         List<Long> starts = archive.catalog().windows().stream()
                 .flatMap(window -> window.snapshots().stream())
                 .map(Part.Snapshot::revision)
@@ -140,7 +140,7 @@ final class StateBeforeDeletion<T> {
         Optional<PointInTime> end = Optional.empty();
         for (int i = starts.size() - 1; i >= 0 && result == null; i--) {
             Optional<PointInTime> start = Optional.of(new PointInTime.Revision(starts.get(i)));
-            if (present == 0 || starts.get(i) < present || past.isOfOtherCluster()) {
+            if (present == 0 || starts.get(i) < present || backups.isOfOtherCluster()) {
                 search(archive, start, end);
             }
             end = start;
@@ -150,9 +150,9 @@ final class StateBeforeDeletion<T> {
     private void search(Archive archive, Optional<PointInTime> start, Optional<PointInTime> end) throws IOException {
         ChangesOfTarget log = new ChangesOfTarget();
         try {
-            archive.changes(target.key(), start, end, clock, past.workDirectory(), log);
+            archive.changes(target.key(), start, end, clock, backups.workDirectory(), log);
         } catch (DamagedFileException damage) {
-            console.err().println("warning: " + damage.getMessage() + "; the archive shows no changes from there on");
+            progress.accept("warning: " + damage.getMessage() + "; the archive shows no changes from there on");
             log.isCut = true;
         }
         if ((log.isCut || end.isEmpty()) && log.reached > 0 && !log.deletions.endsDeleted()) {
@@ -193,7 +193,7 @@ final class StateBeforeDeletion<T> {
 
     /** Uses a state if it has the target from before a deletion. */
     private void useIfAlive(Archive archive, long revision, String remark) throws IOException {
-        try (PastKeys keys = archive.keysAt(new PointInTime.Revision(revision), clock, past.workDirectory())) {
+        try (PastKeys keys = archive.keysAt(new PointInTime.Revision(revision), clock, backups.workDirectory())) {
             State then = stateOf(keys);
             KeyValue old = then.get(target.key());
             if (old != null && !target.isTerminating(old.value()) && old.createRevision() != present) {
@@ -208,21 +208,20 @@ final class StateBeforeDeletion<T> {
 
     private static String describe(@Nullable PointInTime to, long revision, OptionalLong written) {
         if (to != null && !(to instanceof PointInTime.Revision)) {
-            return PointArguments.describe(to, revision);
+            return to.describe(revision);
         }
         return "revision " + revision
                 + (written.isPresent() ? ", written at " + Times.withAge(written.getAsLong()) : "");
     }
 
-    private CommandFailure notFound(@Nullable PointInTime to) {
+    private OperationFailure notFound(@Nullable PointInTime to) {
         String problem = "found no state " + (to != null ? "for --to " + to.text() : "before a deletion of " + target);
-        String reach = past.isGiven()
+        String reach = backups.isGiven()
                 ? " in the archive. Give an older archive, or --snapshot FILE"
                 : " in the history, which begins at revision " + client.oldestRevision(Selection.below(target.key()))
                         + ". For an older one, add --archive LOCATION or --snapshot FILE";
         return present == 0
-                ? new CommandFailure(ExitCode.ERROR, problem + reach + ". Also check the name and --etcd-prefix")
-                : new CommandFailure(
-                        ExitCode.CONFLICT, target + " exists, and nothing was changed: " + problem + reach);
+                ? new OperationFailure(Kind.FAILED, problem + reach + ". Also check the name and --etcd-prefix")
+                : new OperationFailure(Kind.CONFLICT, target + " exists, and nothing was changed: " + problem + reach);
     }
 }
