@@ -103,6 +103,8 @@ final class PackageTable {
                             "snapshot")),
             // a client of a cluster: finds an old state in its history or a backup, and writes it back
             entry("undo", Set.of("archive", "input", "kubernetes.undo", "restclient", "revert", "statemachine")),
+            // a client of a cluster: reads an export, and writes its keys
+            entry("imports", Set.of("input", "restclient")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("watch", Set.of("statemachine", "memory")),
             entry("codec", Set.of("paxos.standing", "paxos.model", "paxos.message", "paxos.formation", "statemachine")),
@@ -332,7 +334,8 @@ final class PackageTable {
                             "restclient",
                             "membership",
                             "backup",
-                            "undo")));
+                            "undo",
+                            "imports")));
 
     /** Libraries that only some packages may use, by package prefix. The longest prefix counts. */
     private static final Map<String, Set<String>> KNOWN_TO = Map.ofEntries(
@@ -341,10 +344,19 @@ final class PackageTable {
             // the server shares records and rules with the client, but only client processes send requests
             entry(
                     "dev.paxoskv.client.",
-                    Set.of("cli", "etcdclient", "follow", "restclient", "membership", "backup", "undo")),
+                    Set.of("cli", "etcdclient", "follow", "restclient", "membership", "backup", "undo", "imports")),
             entry(
                     "dev.paxoskv.client.model.",
-                    Set.of("api.rest", "insight", "cli", "input", "restclient", "membership", "backup", "undo")),
+                    Set.of(
+                            "api.rest",
+                            "insight",
+                            "cli",
+                            "input",
+                            "restclient",
+                            "membership",
+                            "backup",
+                            "undo",
+                            "imports")),
             entry(
                     "dev.paxoskv.client.internal.wire.",
                     Set.of(
@@ -359,7 +371,8 @@ final class PackageTable {
                             "restclient",
                             "membership",
                             "backup",
-                            "undo")),
+                            "undo",
+                            "imports")),
             entry(
                     "dev.paxoskv.client.internal.input.",
                     Set.of(

@@ -23,6 +23,7 @@ class RequestsTest {
             "src/main/java/dev/paxoskv/node/membership",
             "src/main/java/dev/paxoskv/node/backup",
             "src/main/java/dev/paxoskv/node/undo",
+            "src/main/java/dev/paxoskv/node/imports",
             "../kvstore-operator/src/main/java");
 
     /** A method, a route or a parameter. Callers add only the size and the cursor of a page. */

@@ -11,11 +11,11 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.ProgressBar;
 import dev.paxoskv.node.cli.common.TextInput;
-import dev.paxoskv.node.cli.imports.CountedInput;
-import dev.paxoskv.node.cli.imports.ExportFormat;
-import dev.paxoskv.node.cli.imports.ExportReader;
-import dev.paxoskv.node.cli.imports.ImportEntry;
-import dev.paxoskv.node.cli.imports.InvalidExportException;
+import dev.paxoskv.node.imports.ExportFormat;
+import dev.paxoskv.node.imports.ExportReader;
+import dev.paxoskv.node.imports.ImportBatches;
+import dev.paxoskv.node.imports.ImportEntry;
+import dev.paxoskv.node.imports.InvalidExportException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +138,7 @@ public final class ImportCommand extends ClientCommand {
     }
 
     private List<String> write(TextInput input) {
-        try (ImportBatches batches = new ImportBatches(endpoints, console, ifAbsent, skip)) {
+        try (ImportBatches batches = new ImportBatches(endpoints.connect(), console.err()::println, ifAbsent, skip)) {
             try {
                 List<String> warnings = write(input, batches);
                 String kept = batches.kept() == 0 ? "" : ", kept " + batches.kept() + " existing ones";

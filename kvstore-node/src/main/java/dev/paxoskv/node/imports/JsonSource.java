@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.imports;
+package dev.paxoskv.node.imports;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;

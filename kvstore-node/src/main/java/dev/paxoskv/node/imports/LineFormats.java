@@ -1,6 +1,6 @@
-package dev.paxoskv.node.cli.imports;
+package dev.paxoskv.node.imports;
 
-import dev.paxoskv.node.cli.imports.JsonSource.Item;
+import dev.paxoskv.node.imports.JsonSource.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

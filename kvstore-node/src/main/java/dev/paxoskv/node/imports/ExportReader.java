@@ -1,11 +1,11 @@
-package dev.paxoskv.node.cli.imports;
+package dev.paxoskv.node.imports;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.common.JsonInput;
-import dev.paxoskv.node.cli.imports.JsonSource.Item;
+import dev.paxoskv.node.imports.JsonSource.Item;
+import dev.paxoskv.node.input.JsonInput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.common;
+package dev.paxoskv.node.input;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;

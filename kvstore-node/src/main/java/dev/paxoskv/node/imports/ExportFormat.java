@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.imports;
+package dev.paxoskv.node.imports;
 
 /** The program that wrote an export. Consul and etcd encode in base64 what PaxosKV writes as text. */
 public enum ExportFormat {

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.imports;
+package dev.paxoskv.node.imports;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,12 +1,9 @@
-package dev.paxoskv.node.cli.keys;
+package dev.paxoskv.node.imports;
 
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.TxnResult;
-import dev.paxoskv.node.cli.client.EndpointOptions;
-import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.cli.imports.ImportEntry;
 import dev.paxoskv.node.restclient.BulkWrites;
 import dev.paxoskv.node.restclient.OperationFailure;
 import java.nio.ByteBuffer;
@@ -15,18 +12,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Writes keys in transactions. It retries a transaction while the cluster does not serve it, even after an unknown outcome:
  * writing the same values twice does no harm. Used by one thread.
  */
-final class ImportBatches implements AutoCloseable {
+public final class ImportBatches implements AutoCloseable {
     private static final int MAX_KEYS = 128;
     /** Of keys and values; a node accepts 1.5 MiB by default. A larger value gets a transaction of its own. */
     private static final int MAX_BYTES = 1 << 20;
 
     private final RestClient client;
-    private final Console console;
+    private final Consumer<String> progress;
     private final boolean ifAbsent;
     private final List<ImportEntry> batch = new ArrayList<>();
     private final Set<ByteBuffer> keys = new HashSet<>();
@@ -37,16 +35,17 @@ final class ImportBatches implements AutoCloseable {
     private long kept;
     private boolean sent;
 
-    ImportBatches(EndpointOptions endpoints, Console console, boolean ifAbsent, long skipped) {
-        this.client = endpoints.connect();
-        this.console = console;
+    /** Takes over a client, and closes it in the end. */
+    public ImportBatches(RestClient client, Consumer<String> progress, boolean ifAbsent, long skipped) {
+        this.client = client;
+        this.progress = progress;
         this.ifAbsent = ifAbsent;
         lastPosition = skipped;
         donePosition = skipped;
     }
 
     /** Adds an entry from this position of the file, and writes the batch when it is full. */
-    void add(ImportEntry entry, long position) {
+    public void add(ImportEntry entry, long position) {
         int size = entry.size() + (ifAbsent ? entry.key().remaining() : 0); // the condition contains the key again
         boolean full = batch.size() == MAX_KEYS || bytes + size > MAX_BYTES;
         if (full || keys.contains(entry.key())) { // a transaction cannot write a key twice
@@ -58,7 +57,7 @@ final class ImportBatches implements AutoCloseable {
         lastPosition = position;
     }
 
-    void flush() {
+    public void flush() {
         if (!batch.isEmpty()) {
             write(batch);
         }
@@ -68,12 +67,12 @@ final class ImportBatches implements AutoCloseable {
         donePosition = lastPosition;
     }
 
-    long written() {
+    public long written() {
         return written;
     }
 
     /** Returns how many keys were not written because they existed. */
-    long kept() {
+    public long kept() {
         return kept;
     }
 
@@ -109,15 +108,15 @@ final class ImportBatches implements AutoCloseable {
         sent = true;
         try {
             return entries.size() == 1
-                    ? Optional.of(BulkWrites.commit(client, console.err()::println, transaction(entries)))
-                    : BulkWrites.commitIfAdmitted(client, console.err()::println, transaction(entries));
+                    ? Optional.of(BulkWrites.commit(client, progress, transaction(entries)))
+                    : BulkWrites.commitIfAdmitted(client, progress, transaction(entries));
         } catch (OperationFailure failure) {
             throw resumable(failure);
         }
     }
 
     /** Adds to a failure what was imported before it. */
-    OperationFailure resumable(OperationFailure failure) {
+    public OperationFailure resumable(OperationFailure failure) {
         if (!sent) {
             return new OperationFailure(failure.kind(), failure.getMessage() + "\nnothing was imported");
         }

@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.imports;
+package dev.paxoskv.node.cli.keys;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -6,11 +6,11 @@ import java.io.InputStream;
 import java.util.function.LongConsumer;
 
 /** Reports how many bytes were read in blocks, for a progress bar. */
-public final class CountedInput extends FilterInputStream {
+final class CountedInput extends FilterInputStream {
     private final LongConsumer progress;
     private long count;
 
-    public CountedInput(InputStream in, LongConsumer progress) {
+    CountedInput(InputStream in, LongConsumer progress) {
         super(in);
         this.progress = progress;
     }

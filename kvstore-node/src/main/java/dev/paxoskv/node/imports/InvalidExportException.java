@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cli.imports;
+package dev.paxoskv.node.imports;
 
 import java.io.IOException;
 

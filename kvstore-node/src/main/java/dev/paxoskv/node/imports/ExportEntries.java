@@ -1,10 +1,10 @@
-package dev.paxoskv.node.cli.imports;
+package dev.paxoskv.node.imports;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.cli.common.JsonInput;
-import dev.paxoskv.node.cli.imports.JsonSource.Item;
+import dev.paxoskv.node.imports.JsonSource.Item;
+import dev.paxoskv.node.input.JsonInput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
