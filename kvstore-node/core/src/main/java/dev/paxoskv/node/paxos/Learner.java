@@ -129,28 +129,32 @@ final class Learner {
         deliver(slot, entry);
     }
 
-    void onPage(MemberId from, ChosenPage page, long now) {
+    /** Returns the entries of this page, and of the pages that arrived early and have waited for it. */
+    List<AcceptedEntry> onPage(MemberId from, ChosenPage page, long now) {
         noteElsewhere(from, page.chosenUpTo());
         if (repairs.contains(page.from())) {
             repair(from, page);
         }
         if (page.from() == chosenUpTo + 1 && page.truncatedUpTo() >= page.from()) {
             onTruncatedBy(from, now);
-            return;
+            return page.entries();
         }
         if (page.from() > chosenUpTo + 1) {
             if (from.equals(source) && early.size() < MAX_EARLY_PAGES) {
                 early.put(page.from(), page);
             }
-            return;
+            return page.entries();
         }
+        List<AcceptedEntry> entries = new ArrayList<>(page.entries());
         learn(from, page, now);
         for (var next = early.firstEntry();
                 next != null && next.getKey() <= chosenUpTo + 1;
                 next = early.firstEntry()) {
             early.remove(next.getKey());
             learn(from, next.getValue(), now);
+            entries.addAll(next.getValue().entries());
         }
+        return entries;
     }
 
     private void learn(MemberId from, ChosenPage page, long now) {

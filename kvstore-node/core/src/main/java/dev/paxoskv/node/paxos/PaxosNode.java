@@ -217,10 +217,7 @@ public final class PaxosNode {
                 stepDownIfPreempted();
             }
             case FetchChosen fetch -> onFetch(from, fetch);
-            case ChosenPage page -> {
-                learner.onPage(from, page, now);
-                proposer.onLearned(page.entries(), now);
-            }
+            case ChosenPage page -> proposer.onLearned(learner.onPage(from, page, now), now);
             case TimeoutNow(Ballot offered) -> onTimeoutNow(from, offered);
             case Removed(long epoch) -> onRemoved(epoch);
             case StateDigest(long slot, long hash) -> outbox.add(new Effect.PeerDigest(from, slot, hash));
