@@ -50,6 +50,12 @@ sealed interface Admission {
                             + ". The expected member may be down, or its address may lead to another node."
                             + " Check that it runs at its listed address");
         }
+        if (from.equals(self.member())) {
+            // the core would take its promises and votes for those of this node's disk
+            return new Denied(
+                    ConnectReply.Reason.REASON_OTHER_MEMBER,
+                    "the caller has the member id of " + self.name() + " itself. Stop the caller");
+        }
         if (book.removed().contains(from)) {
             return new Denied(ConnectReply.Reason.REASON_REMOVED_MEMBER, Advice.factOfRemoval(from));
         }

@@ -43,6 +43,7 @@ class AdmissionTest {
                 BOOK,
                 Reason.REASON_OTHER_MEMBER,
                 "Check that it runs at its listed address");
+        denied(hello().setFromMember(1).build(), BOOK, Reason.REASON_OTHER_MEMBER, "Stop the caller");
         denied(hello().setFromMember(5).build(), BOOK, Reason.REASON_UNKNOWN_MEMBER, "add any other member first");
         denied(
                 hello().setVersionMin(Envelope.PROTOCOL_VERSION + 1)

@@ -34,11 +34,15 @@ import dev.paxoskv.node.paxos.model.Ballot;
 final class BallotLimit {
     private static final long LARGEST_STEP = 1L << 32;
 
+    /** Keeps many large steps from reaching a round that has no successor. */
+    private static final long LARGEST_ROUND = 1L << 62;
+
     private BallotLimit() {}
 
     /** Whether a message has to be ignored because its round is too far above the highest known one. */
     static boolean isExceededBy(Message message, long highestRound) {
-        return ballotOf(message).round() - highestRound > LARGEST_STEP;
+        long round = ballotOf(message).round();
+        return round - highestRound > LARGEST_STEP || round > LARGEST_ROUND;
     }
 
     /** The highest ballot that the receiver would adopt. */

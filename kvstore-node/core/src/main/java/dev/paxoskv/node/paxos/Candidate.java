@@ -52,6 +52,9 @@ final class Candidate {
     /** Records a promise. This node's own promise is the first one; when it is durable, the other members are asked. */
     void onPromise(MemberId from, Promise promise, long now) {
         boolean first = phaseOne.promisers().isEmpty();
+        if (first && !from.equals(outbox.self())) {
+            return; // no other member has been asked yet
+        }
         if (phaseOne.onPromise(from, promise) && !hasMajority) {
             progressedAt = now;
         }

@@ -189,6 +189,7 @@ public final class PaxosNode {
             return;
         }
         if ((isAnswer(message) && !isAsked(from))
+                || usesOwnBallot(message)
                 || BallotLimit.isExceededBy(message, election.highestSeen().round())) {
             return;
         }
@@ -245,6 +246,18 @@ public final class PaxosNode {
     private boolean isAsked(MemberId member) {
         return member.equals(self)
                 || configurations.activeMembers(learner.chosenUpTo() + 1).contains(member);
+    }
+
+    /** Whether a message prepares or leads under a ballot of this node, which sends no such message to itself. */
+    private boolean usesOwnBallot(Message message) {
+        return (message instanceof Prepare prepare && isOwn(prepare.ballot()))
+                || (message instanceof Accept accept && isOwn(accept.ballot()))
+                || (message instanceof Commit commit && isOwn(commit.ballot()))
+                || (message instanceof Heartbeat heartbeat && isOwn(heartbeat.ballot()));
+    }
+
+    private boolean isOwn(Ballot ballot) {
+        return ballot.member().equals(self);
     }
 
     /** The leader gives up the leadership for this node, which can start without waiting for a timeout. */

@@ -59,8 +59,11 @@ final class ReadIndexQueue {
                 && (waiting.getFirst().round > round || confirmed(governing(chosenUpTo)) == round);
     }
 
+    /** Ignores a round that has not started, because it would confirm reads that arrive later. */
     void onAck(MemberId from, long ackedRound) {
-        acknowledged.merge(from, ackedRound, Math::max);
+        if (ackedRound <= round) {
+            acknowledged.merge(from, ackedRound, Math::max);
+        }
     }
 
     /**

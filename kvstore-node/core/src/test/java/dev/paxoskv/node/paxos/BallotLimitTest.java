@@ -38,6 +38,16 @@ class BallotLimitTest {
         assertThat(receive(new Prepare(new Ballot(7, OTHER), 1))).anyMatch(Effect.Persist.class::isInstance);
     }
 
+    @Test
+    void smallStepsEndBeforeTheRoundsRunOut() {
+        long largest = 1L << 62;
+
+        assertThat(BallotLimit.isExceededBy(new Prepare(new Ballot(largest, OTHER), 1), largest - 1))
+                .isFalse();
+        assertThat(BallotLimit.isExceededBy(new Prepare(new Ballot(largest + 1, OTHER), 1), largest))
+                .isTrue();
+    }
+
     private List<Effect> receive(Message message) {
         return node.step(new Input.Received(new Envelope(CLUSTER, OTHER, SELF, Envelope.PROTOCOL_VERSION, message)));
     }
