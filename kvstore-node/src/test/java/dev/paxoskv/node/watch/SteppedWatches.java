@@ -13,7 +13,7 @@ public final class SteppedWatches {
         } catch (Violation seen) {
             throw seen;
         } catch (AssertionError | RuntimeException broken) {
-            Violation violation = new Violation("invariant of watches", broken.toString());
+            Violation violation = new Violation(Violation.oracleFor(broken, "invariant of watches"), broken.toString());
             violation.addSuppressed(broken);
             throw violation;
         }

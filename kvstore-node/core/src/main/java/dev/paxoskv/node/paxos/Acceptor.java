@@ -40,6 +40,11 @@ final class Acceptor {
     private boolean loading;
     private boolean patient;
 
+    /** The promise and the last slot at the end of the previous step, for {@link #assertInvariants}. */
+    private Ballot promisedBefore = Ballot.ZERO;
+
+    private long lastSlotBefore;
+
     Acceptor(Tuning tuning, Outbox outbox, Recovered recovered) {
         this.tuning = tuning;
         this.outbox = outbox;
@@ -59,6 +64,11 @@ final class Acceptor {
     /** Returns the accepted entry at this slot, above the chosen prefix. */
     @Nullable AcceptedEntry at(long slot) {
         return accepted.get(slot);
+    }
+
+    /** Whether it has accepted an entry at this slot that its disk cannot read. */
+    boolean isFaulty(long slot) {
+        return faulty.contains(slot);
     }
 
     /** Whether it has accepted nothing above the chosen prefix. */
@@ -137,12 +147,13 @@ final class Acceptor {
 
     /** The log no longer has the slots up to this one. */
     void truncatedUpTo(long slot) {
-        assert slot <= chosenUpTo : "truncated up to " + slot + ", chosen up to " + chosenUpTo;
+        assert slot <= chosenUpTo : "protocol rule 7: truncated up to " + slot + ", chosen up to " + chosenUpTo;
         truncatedUpTo = Math.max(truncatedUpTo, slot);
     }
 
     /** Everything up to this slot is chosen, so its values can be dropped here. */
     void chosenUpTo(long slot) {
+        assert slot > chosenUpTo : "protocol rule 6: the chosen prefix goes from " + chosenUpTo + " to " + slot;
         chosenUpTo = slot;
         faulty.headSet(slot, true).clear();
         while (!accepted.isEmpty() && accepted.firstKey() <= slot) {
@@ -160,8 +171,11 @@ final class Acceptor {
     }
 
     private void hold(AcceptedEntry entry) {
-        assert !entry.ballot().isAbove(promised) : "accepts " + entry + " above the promise " + promised;
+        assert !entry.ballot().isAbove(promised)
+                : "protocol rule 5: accepts under " + entry.ballot() + ", but has promised only " + promised;
         AcceptedEntry before = accepted.put(entry.slot(), entry);
+        assert before == null || entry.ballot().isAbove(before.ballot())
+                : "protocol rule 4: slot " + entry.slot() + " is replaced without a higher ballot";
         faulty.remove(entry.slot()); // overwritten: the previous value is irrelevant, as in any acceptor
         acceptedBytes +=
                 entry.entry().size() - (before == null ? 0 : before.entry().size());
@@ -205,11 +219,24 @@ final class Acceptor {
                         List.copyOf(faulty.tailSet(prepare.from(), true))));
     }
 
-    /** Cheap checks after every step; {@link #hold} checks each entry when it arrives. */
     void assertInvariants() {
-        assert accepted.isEmpty() || accepted.firstKey() > chosenUpTo : "holds chosen slots";
-        assert faulty.isEmpty() || faulty.first() > chosenUpTo : "faulty at chosen slots";
-        assert truncatedUpTo <= chosenUpTo : "truncated above the chosen prefix";
-        assert acceptedBytes >= 0 && (acceptedBytes == 0) == accepted.isEmpty() : "wrong count of " + accepted.size();
+        long lastSlot = accepted.isEmpty() ? chosenUpTo : accepted.lastKey();
+        assert !promised.isBelow(promisedBefore) : "protocol rule 3: the promise falls to " + promised;
+        assert lastSlot >= lastSlotBefore : "protocol rule 3: forgets the entry of slot " + lastSlotBefore;
+        assert accepted.isEmpty() || accepted.firstKey() > chosenUpTo : "protocol rule 3: reports chosen entries";
+        assert truncatedUpTo <= chosenUpTo : "protocol rule 7: truncated above the chosen prefix";
+        assert faulty.isEmpty() || faulty.first() > chosenUpTo : "protocol rule 12: a chosen slot is faulty";
+        promisedBefore = promised;
+        lastSlotBefore = lastSlot;
+    }
+
+    void checkInvariants() {
+        long bytes = 0;
+        for (AcceptedEntry entry : accepted.values()) {
+            assert !faulty.contains(entry.slot())
+                    : "protocol rule 12: the faulty slot " + entry.slot() + " has an entry";
+            bytes += entry.entry().size();
+        }
+        assert bytes == acceptedBytes : "protocol rule 4: counts " + acceptedBytes + " of " + bytes + " bytes";
     }
 }

@@ -156,6 +156,9 @@ final class Administration {
         if (change == null || change.slot != 0) {
             return null;
         }
+        long previous = change.configuration.epoch() - 1;
+        assert configurations.governing(slot).epoch() >= previous
+                : "protocol rule 10: proposes a change at slot " + slot + " before the previous one is in force";
         change.slot = slot;
         return change.configuration;
     }

@@ -108,6 +108,7 @@ final class CommandQueue {
     }
 
     void assertInvariants() {
-        assert waitingBytes >= 0 && waitingBytes <= tuning.pendingBytes() : "waiting bytes: " + waitingBytes;
+        assert waitingBytes >= 0 && waitingBytes <= tuning.pendingBytes()
+                : "protocol rule 4: " + waitingBytes + " bytes wait for a slot";
     }
 }

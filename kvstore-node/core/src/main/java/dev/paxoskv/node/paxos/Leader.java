@@ -24,6 +24,7 @@ final class Leader {
 
     private final Tuning tuning;
     private final Outbox outbox;
+    private final Acceptor acceptor;
     private final Learner learner;
     private final Configurations configurations;
     private final CommandQueue commands;
@@ -60,8 +61,10 @@ final class Leader {
             PhaseOne phaseOne,
             ReadIndexQueue reads,
             long now) {
+        assert phaseOne.promisers().contains(outbox.self()) : "protocol rule 5: leads before its promise is durable";
         this.tuning = tuning;
         this.outbox = outbox;
+        this.acceptor = acceptor;
         this.learner = learner;
         this.configurations = configurations;
         this.commands = commands;
@@ -85,6 +88,7 @@ final class Leader {
             if (entry == null) {
                 return;
             }
+            assertPhaseOneAllows(nextSlot, entry);
             replicator.propose(nextSlot++, entry, now);
             announced = learner.chosenUpTo();
         }
@@ -251,11 +255,17 @@ final class Leader {
         if (!knowsEarlierSlots()) {
             return;
         }
-        reads.assignIndex(learner.chosenUpTo());
+        reads.assignIndex(readIndex());
         if (reads.wantsRound(learner.chosenUpTo())) {
             heartbeat();
         }
         reads.answer(learner.chosenUpTo());
+    }
+
+    /** The index for the reads that have arrived. */
+    long readIndex() {
+        assert learner.chosenUpTo() >= barrier : "protocol rule 8 (i): a read index before the barrier is chosen";
+        return learner.chosenUpTo();
     }
 
     /**
@@ -368,7 +378,35 @@ final class Leader {
         return knowsEarlierSlots() ? progress.settledEpoch() : 0;
     }
 
+    // invariants
+
+    /** Checks a proposal against Phase 1, and Phase 1 against this node's acceptor, whose promise is always a part of it. */
+    private void assertPhaseOneAllows(long slot, Entry entry) {
+        AcceptedEntry reported = phaseOne.accepted(slot);
+        AcceptedEntry own = acceptor.at(slot);
+        assert reported == null || reported.entry().equals(entry)
+                : "protocol rule 3: proposes over the reported entry of slot " + slot;
+        assert own == null || (reported != null && !reported.ballot().isBelow(own.ballot()))
+                : "protocol rule 3: Phase 1 has missed this member's entry of slot " + slot;
+        assert !acceptor.isFaulty(slot) || configurations.governing(slot).isMajority(otherPromisers())
+                : "protocol rule 12: this member's promise counts for its faulty slot " + slot;
+    }
+
+    private List<MemberId> otherPromisers() {
+        return phaseOne.promisers().stream()
+                .filter(member -> !member.equals(outbox.self()))
+                .toList();
+    }
+
     void assertInvariants() {
+        assert slotsInFlight() == 0 || configurations.governing(nextSlot - 1).isMajority(phaseOne.promisers())
+                : "protocol rule 3: slot " + (nextSlot - 1) + " is in flight without promises of a majority";
+        assert learner.overruled().isBelow(phaseOne.ballot())
+                : "protocol rule 6: still leads, although another entry than its own was chosen";
         replicator.assertInvariants();
+    }
+
+    void checkInvariants() {
+        replicator.checkInvariants();
     }
 }

@@ -50,6 +50,7 @@ final class Learner {
     private long chosenUpTo;
     private Ballot announcedBallot = Ballot.ZERO;
     private long announcedUpTo;
+    private Ballot overruled = Ballot.ZERO;
     private long behindSince = NEVER;
     private final SortedMap<Long, ChosenPage> early = new TreeMap<>();
     private long fetchedAt = NEVER;
@@ -83,6 +84,11 @@ final class Learner {
 
     long chosenUpTo() {
         return chosenUpTo;
+    }
+
+    /** The highest ballot under which this node had accepted another entry than the chosen one. Only for an assertion. */
+    Ballot overruled() {
+        return overruled;
     }
 
     /** A leader reports what is chosen. */
@@ -125,7 +131,7 @@ final class Learner {
 
     /** This node's proposer counted a majority for the next slot. */
     void onMajority(long slot, Entry entry) {
-        assert slot == chosenUpTo + 1 : "slot " + slot + " is not next after " + chosenUpTo;
+        assert acceptor.at(slot) != null : "protocol rule 6: the leader's log lacks the chosen slot " + slot;
         deliver(slot, entry);
     }
 
@@ -261,6 +267,7 @@ final class Learner {
     }
 
     private void repair(MemberId from, ChosenPage page) {
+        assert page.from() <= chosenUpTo : "protocol rule 12: repairs slot " + page.from() + ", which is not chosen";
         if (page.truncatedUpTo() >= page.from()) {
             repairs.remove(page.from()); // reported again if the snapshot does not replace it
             install(from);
@@ -404,6 +411,11 @@ final class Learner {
     }
 
     private void deliver(long slot, Entry entry) {
+        assert slot == chosenUpTo + 1 : "protocol rule 6: learns slot " + slot + " after " + chosenUpTo;
+        AcceptedEntry accepted = acceptor.at(slot);
+        if (accepted != null && !accepted.entry().equals(entry)) {
+            overruled = Ballot.max(overruled, accepted.ballot());
+        }
         chosenUpTo = slot;
         truncatedBy.clear();
         acceptor.chosenUpTo(slot);
@@ -417,5 +429,9 @@ final class Learner {
             return;
         }
         outbox.add(new Effect.Chosen(slot, entry));
+    }
+
+    void assertInvariants() {
+        assert configurations.latestSlot() <= chosenUpTo : "protocol rule 10: uses a configuration that is not chosen";
     }
 }

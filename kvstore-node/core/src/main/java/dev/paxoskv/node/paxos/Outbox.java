@@ -61,6 +61,8 @@ final class Outbox {
     }
 
     void send(MemberId to, Message message) {
+        assert !(message instanceof Message.Promise || message instanceof Message.Accepted)
+                : "protocol rule 5: a promise or a vote does not wait for the disk";
         add(new Effect.Send(envelope(to, message)));
     }
 
@@ -128,7 +130,7 @@ final class Outbox {
     }
 
     void persisted(long id, long micros) {
-        assert id <= issued : "the driver reports write " + id + " of " + issued;
+        assert id <= issued : "protocol rule 5: the driver reports write " + id + " of " + issued;
         disk.completed(id, micros);
         durable = Math.max(durable, id);
         while (!onItsWay.isEmpty() && onItsWay.getFirst().write <= durable) {
@@ -157,5 +159,9 @@ final class Outbox {
         List<Effect> taken = effects;
         effects = new ArrayList<>();
         return taken;
+    }
+
+    void assertInvariants() {
+        assert durableUpTo() <= chosenWritten : "protocol rule 10: reports a chosen prefix that it has not written";
     }
 }

@@ -43,8 +43,11 @@ import java.util.Map;
  * <p>{@link Acceptor}, {@link PhaseOne}, {@link Replicator} and {@link Learner} ensure safety. {@link Election} only decides
  * which node tries to lead, and its mistakes do not affect safety.
  *
- * <p>Not thread-safe: one thread owns it. With assertions enabled, every step ends with a check of the invariants; a driver
- * stops the node if one is violated.
+ * <p>The assertions state the invariants of {@code src-docs/internals/protocol.md}, and name its rules by number. They run in
+ * production, where a driver stops the node if one fails. So no message and no request may be able to break one, and those that
+ * scan belong in {@link #checkInvariants}.
+ *
+ * <p>Not thread-safe: one thread owns it.
  */
 public final class PaxosNode {
     private final Tuning tuning;
@@ -64,7 +67,6 @@ public final class PaxosNode {
     private long reportedConfiguration = -1;
     private long heardSettled;
     private boolean removed;
-    private long checkedChosen;
 
     /** Creates a member that starts, with the current protocol version. */
     public PaxosNode(Tuning tuning, Genesis genesis, MemberId self, Recovered recovered) {
@@ -93,7 +95,6 @@ public final class PaxosNode {
         this.election = new Election(tuning, outbox, history, proposer::reasonToLeave);
 
         election.noteBallot(recovered.promised());
-        this.checkedChosen = recovered.chosenUpTo();
     }
 
     /**
@@ -453,11 +454,18 @@ public final class PaxosNode {
         return configurations.governing(learner.chosenUpTo() + 1);
     }
 
+    /** Runs at the end of each step, before its effects leave. */
     private void assertInvariants() {
-        assert learner.chosenUpTo() >= checkedChosen : "the chosen prefix shrank";
-        checkedChosen = learner.chosenUpTo();
+        outbox.assertInvariants();
         acceptor.assertInvariants();
+        learner.assertInvariants();
         proposer.assertInvariants();
+    }
+
+    /** Asserts the invariants that need a scan of all open slots. Only tests call it, between two steps. */
+    public void checkInvariants() {
+        acceptor.checkInvariants();
+        proposer.checkInvariants();
     }
 
     /** Returns the current state of this node. */

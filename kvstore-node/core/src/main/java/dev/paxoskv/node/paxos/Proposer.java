@@ -69,6 +69,8 @@ final class Proposer {
 
     /** Starts Phase 1 under a new ballot of this node. Waiting commands remain in the queue. */
     void start(Ballot ballot, long now) {
+        assert ballot.member().equals(outbox.self()) && ballot.isAbove(acceptor.promised())
+                : "protocol rule 1: " + ballot + " is no new ballot of this member";
         endBallot(ballot);
         left = null;
         Candidate started = new Candidate(tuning, outbox, learner, configurations, ballot, now);
@@ -225,11 +227,12 @@ final class Proposer {
         if (candidate == null) {
             outbox.add(new Effect.ReadRejected(request, Rejection.NOT_LEADER));
         } else if (leader != null && acknowledged.equals(ballot()) && leader.isConfirmedBy(from)) {
+            long index = leader.readIndex();
             if (!from.equals(outbox.self())) {
                 // the member waits until it knows that this index is chosen, and the next Accept may be late
-                outbox.send(from, new Commit(ballot(), learner.chosenUpTo()));
+                outbox.send(from, new Commit(ballot(), index));
             }
-            outbox.add(new Effect.ReadReady(request, learner.chosenUpTo()));
+            outbox.add(new Effect.ReadReady(request, index));
         } else if (reads.size() >= tuning.pendingReads()) {
             outbox.add(new Effect.ReadRejected(request, Rejection.OVERLOADED));
         } else {
@@ -350,10 +353,16 @@ final class Proposer {
 
     void assertInvariants() {
         commands.assertInvariants();
-        assert candidate == null || !acceptor.promised().isAbove(ballot())
-                : "leads under " + ballot() + ", promised " + acceptor.promised();
+        assert candidate == null || acceptor.promised().equals(ballot())
+                : "protocol rule 1: proposes under " + ballot() + ", but has promised " + acceptor.promised();
         if (leader != null) {
             leader.assertInvariants();
+        }
+    }
+
+    void checkInvariants() {
+        if (leader != null) {
+            leader.checkInvariants();
         }
     }
 }

@@ -77,8 +77,11 @@ final class ReadIndexQueue {
         }
         Configuration governing = governing(chosenUpTo);
         long confirmed = confirmed(governing);
+        assert confirmed <= round : "protocol rule 8 (iii): round " + confirmed + " is confirmed before it starts";
         while (!waiting.isEmpty() && waiting.getFirst().round <= confirmed) {
             Waiting read = waiting.removeFirst();
+            assert configurations.governing(chosenUpTo + 1).isMajority(acknowledgers(read.round))
+                    : "protocol rule 8 (iii): no majority has acknowledged round " + read.round;
             boolean overtaken = governing(read.index).epoch() != governing.epoch();
             outbox.add(new Effect.ReadReady(read.request, overtaken ? chosenUpTo : read.index));
         }
@@ -102,6 +105,18 @@ final class ReadIndexQueue {
         }
         rounds.sort(null);
         return rounds.get((voters.size() - 1) / 2);
+    }
+
+    /** The members that have acknowledged this round or a later one. */
+    private List<MemberId> acknowledgers(long atLeast) {
+        List<MemberId> members = new ArrayList<>(acknowledged.size() + 1);
+        members.add(outbox.self());
+        acknowledged.forEach((member, last) -> {
+            if (last >= atLeast) {
+                members.add(member);
+            }
+        });
+        return members;
     }
 
     /** The leadership has ended. */

@@ -67,9 +67,10 @@ final class Replicator {
     }
 
     void propose(long slot, Entry entry, long now) {
-        assert slot <= learner.chosenUpTo() + configurations.alpha() : "slot " + slot + " is beyond the alpha window";
+        assert slot == learner.chosenUpTo() + inFlight.size() + 1
+                : "protocol rule 4: proposes slot " + slot + " again, or after a gap";
         Configuration configuration = configurations.governing(slot);
-        Proposal proposal = new Proposal(entry, dispatch.pick(slot, entry, configuration), now);
+        Proposal proposal = new Proposal(entry, configuration, dispatch.pick(slot, entry, configuration), now);
         lastTick = now;
         inFlight.put(slot, proposal);
         bytesInFlight += entry.size();
@@ -103,6 +104,8 @@ final class Replicator {
             if (!governing.isMajority(proposal.votes)) {
                 break;
             }
+            assert proposal.configuration.isMajority(proposal.votes)
+                    : "protocol rule 10: slot " + slot + " has no majority of the members that were asked";
             dispatch.onMajority(governing, proposal.picked, proposal.votes);
             learner.onMajority(slot, proposal.entry);
             forgetChosen();
@@ -233,19 +236,35 @@ final class Replicator {
     }
 
     void assertInvariants() {
-        assert inFlight.size() <= configurations.alpha() : "more slots in flight than alpha";
-        assert inFlight.isEmpty() || inFlight.firstKey() > learner.chosenUpTo() : "chosen slots in flight";
-        assert bytesInFlight >= 0 : "negative bytes in flight";
+        assert inFlight.isEmpty() || inFlight.firstKey() == learner.chosenUpTo() + 1
+                : "protocol rule 4: the slots in flight do not follow the chosen prefix";
+        assert inFlight.size() <= configurations.alpha() : "protocol rule 10: proposes beyond the alpha window";
+    }
+
+    void checkInvariants() {
+        long bytes = 0;
+        for (Map.Entry<Long, Proposal> each : inFlight.entrySet()) {
+            long slot = each.getKey();
+            Proposal proposal = each.getValue();
+            assert new AcceptedEntry(slot, ballot, proposal.entry).equals(acceptor.at(slot))
+                    : "protocol rule 4: the leader has not accepted its own entry of slot " + slot;
+            assert proposal.configuration.equals(configurations.governing(slot))
+                    : "protocol rule 10: the members of slot " + slot + " have changed while it is in flight";
+            bytes += proposal.entry.size();
+        }
+        assert bytes == bytesInFlight : "protocol rule 4: counts " + bytesInFlight + " of " + bytes + " bytes";
     }
 
     private static final class Proposal {
         private final Entry entry;
+        private final Configuration configuration;
         private final List<MemberId> picked;
         private final List<MemberId> votes = new ArrayList<>(5);
         private long sentAt;
 
-        Proposal(Entry entry, List<MemberId> picked, long sentAt) {
+        Proposal(Entry entry, Configuration configuration, List<MemberId> picked, long sentAt) {
             this.entry = entry;
+            this.configuration = configuration;
             this.picked = picked;
             this.sentAt = sentAt;
         }

@@ -139,7 +139,9 @@ class ScenarioTest {
     }
 
     private static void finds(String oracle, String file, List<Patch> defect) {
-        Consumer<?> scenario = new PatchedCore(defect).create(ScenarioRun.class, Consumer.class);
+        PatchedCore core = new PatchedCore(defect);
+        core.disableAssertions();
+        Consumer<?> scenario = core.create(ScenarioRun.class, Consumer.class);
         assertThatThrownBy(() -> run(scenario, file)).hasMessageFindingMatch(oracle);
     }
 

@@ -258,7 +258,7 @@ public final class NodeProcess {
             return tamper.step(input, this::stepAndCheckQuiet);
         } catch (AssertionError | RuntimeException broken) {
             throw new Violation(
-                    "invariant of the core",
+                    Violation.oracleFor(broken, "invariant of the core"),
                     node.name() + " on " + world.describe().input(input) + ": " + broken,
                     broken);
         }
@@ -269,7 +269,10 @@ public final class NodeProcess {
         List<SessionEffect<Reply>> effects = core.step(input);
         boolean isQuiet = input instanceof SessionInput.Tick && quietTicks > 0;
         if (isQuiet && !effects.isEmpty()) {
-            throw new AssertionError("a quiet tick has the effects " + effects);
+            throw new IllegalStateException("a quiet tick has the effects " + effects);
+        }
+        if (input instanceof SessionInput.Tick) {
+            core.checkInvariants();
         }
         quietTicks = isQuiet ? quietTicks - 1 : core.quietTicks();
         return effects;

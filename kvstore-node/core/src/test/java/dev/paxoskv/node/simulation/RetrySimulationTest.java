@@ -8,18 +8,17 @@ import org.junit.jupiter.api.Test;
 /** A client retries its writes in a session, under all faults of the simulator. */
 @Tag("ci")
 class RetrySimulationTest {
-    private static final long SEEDS = Long.getLong("simulation.retries.seeds", Tier.size(8, 300));
-
     @Test
     void eachWriteTakesEffectOnce() {
         long repeated = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        long[] seeds = Seeds.of("simulation.retries", Tier.size(8, 300), 0).toArray();
+        for (long seed : seeds) {
             try {
                 repeated += Simulation.runWithRetries(seed);
             } catch (Violation violation) {
                 throw new AssertionError("seed " + seed, violation);
             }
         }
-        assertThat(repeated).as("retries that got a stored result").isGreaterThan(SEEDS);
+        assertThat(repeated).as("retries that got a stored result").isGreaterThan(seeds.length);
     }
 }

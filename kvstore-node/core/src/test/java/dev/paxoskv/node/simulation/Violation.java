@@ -4,6 +4,9 @@ import java.util.function.Supplier;
 
 /** Reports that an oracle found something that must never happen. */
 public final class Violation extends AssertionError {
+    /** Stands for the oracle if the product has noticed the violation itself. */
+    public static final String ASSERTION = "assertion";
+
     private static final long serialVersionUID = 1L;
 
     private final String oracle;
@@ -29,6 +32,11 @@ public final class Violation extends AssertionError {
     public Violation(String oracle, String seen, Throwable cause) {
         super(oracle + ": " + seen, cause);
         this.oracle = oracle;
+    }
+
+    /** Returns {@link #ASSERTION} for a failed {@code assert}, and this oracle for anything else that the product throws. */
+    public static String oracleFor(Throwable thrown, String oracle) {
+        return thrown.getClass() == AssertionError.class ? ASSERTION : oracle;
     }
 
     /** The oracle's short name. */

@@ -89,6 +89,7 @@ final class Checkpoints implements AutoCloseable {
 
     private void write(long journalPosition, long applied, CompletableFuture<Void> captured, boolean compact) {
         try {
+            assert journalOfLast <= journalPosition : "protocol rule 7: drops a part of the journal that a start needs";
             long begun = System.nanoTime();
             long before = maps.file().writtenBytes();
             maps.store().commit();

@@ -326,7 +326,8 @@ final class MvNodeStorage implements NodeStorage {
     private CompletableFuture<Void> commit(long applied) {
         failure.check();
         assert states.isLoaded() : "saves a state that is not loaded";
-        assert log.firstSlot() <= applied + 1 : "saves slot " + applied + ", and the log starts at " + log.firstSlot();
+        assert log.firstSlot() <= applied + 1
+                : "protocol rule 7: saves slot " + applied + ", and the log starts at " + log.firstSlot();
         useMaps(() -> {
             states.removeUnused();
             states.current().save();

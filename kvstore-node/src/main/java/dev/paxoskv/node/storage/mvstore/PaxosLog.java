@@ -129,16 +129,16 @@ final class PaxosLog implements LogReader {
 
     /** If the scan skipped a damaged file, truncates the log up to its last missing entry. The state has all of them. */
     private void truncateSkipped() {
-        long missing = lastMissing();
+        long missing = lastMissingAbove(position.truncatedUpTo());
         if (missing > position.truncatedUpTo() && missing <= meta.applied()) {
             truncate(missing);
         }
     }
 
-    /** Returns the last slot of the chosen prefix without an entry; the last truncated slot if there is none. */
-    private long lastMissing() {
+    /** Returns the last slot of the chosen prefix without an entry, above this slot; this slot if there is none. */
+    private long lastMissingAbove(long floor) {
         long slot = position.chosenUpTo();
-        while (slot > position.truncatedUpTo() && entries.get(slot) != LogIndex.NONE) {
+        while (slot > floor && entries.get(slot) != LogIndex.NONE) {
             slot--;
         }
         return slot;
@@ -146,7 +146,7 @@ final class PaxosLog implements LogReader {
 
     /** Checks that the chosen prefix has no gap. */
     void requireWholePrefix() {
-        if (lastMissing() > position.truncatedUpTo()) {
+        if (lastMissingAbove(position.truncatedUpTo()) > position.truncatedUpTo()) {
             throw Damage.in(
                     path,
                     "log entries " + firstSlot() + " to " + position.chosenUpTo()
@@ -162,20 +162,28 @@ final class PaxosLog implements LogReader {
      * @param journalEnd the journal position after the batch
      */
     synchronized void put(List<JournalRecord> records, long first, long journalEnd) {
-        assert first >= position.journal() : "a batch at " + first + " overwrites the journal";
+        assert first >= position.journal() : "protocol rule 5: a batch at " + first + " overwrites the journal";
         long at = first;
+        long chosenBefore = position.chosenUpTo();
         for (JournalRecord record : records) {
+            assert record.kind() != JournalRecord.PROMISED || !ballotOf(record).isBelow(position.promised())
+                    : "protocol rule 3: the promise falls from " + position.promised() + " to " + ballotOf(record);
             put(record, at);
             at += record.size();
         }
-        assert at <= journalEnd : "records up to " + at + " are durable only up to " + journalEnd;
+        assert at <= journalEnd : "protocol rule 5: records up to " + at + " are durable only up to " + journalEnd;
+        assert lastMissingAbove(chosenBefore) == chosenBefore
+                : "protocol rule 6: the log lacks the chosen slot " + lastMissingAbove(chosenBefore);
         reached(journalEnd);
+    }
+
+    private static Ballot ballotOf(JournalRecord record) {
+        return new Ballot(record.round(), new MemberId(record.member()));
     }
 
     private void put(JournalRecord record, long at) {
         switch (record.kind()) {
-            case JournalRecord.PROMISED ->
-                position = position.promised(new Ballot(record.round(), new MemberId(record.member())));
+            case JournalRecord.PROMISED -> position = position.promised(ballotOf(record));
             case JournalRecord.ACCEPTED -> putEntry(record, at);
             case JournalRecord.LEARNED -> {
                 putEntry(record, at);

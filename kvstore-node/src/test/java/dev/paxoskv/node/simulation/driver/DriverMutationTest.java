@@ -2,6 +2,7 @@ package dev.paxoskv.node.simulation.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.simulation.Violation;
 import dev.paxoskv.node.simulation.mutation.Patch;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Puts each defect into the driver or the storage of every node. An oracle must find it within a limited number of
- * seeds ({@code simulation.driver.mutation.seeds}).
+ * seeds ({@code simulation.driver.mutation.seeds}). If an assertion is first, the search runs again without assertions.
  */
 @Tag("full")
 class DriverMutationTest {
@@ -206,15 +207,25 @@ class DriverMutationTest {
     }
 
     private static void requireFound(Defect defect, Class<? extends BiFunction<Long, Boolean, Outcome>> kind) {
-        BiFunction<Long, Boolean, Outcome> run = new SimulatedClasses(List.of(defect.patch())).runs(kind);
+        if (search(defect, kind, new SimulatedClasses(List.of(defect.patch()))).equals(Violation.ASSERTION)) {
+            SimulatedClasses classes = new SimulatedClasses(List.of(defect.patch()));
+            classes.disableAssertions();
+            assertThat(search(defect, kind, classes)).isNotEqualTo(Violation.ASSERTION);
+        }
+    }
+
+    /** Returns the first oracle that finds the defect. */
+    private static String search(
+            Defect defect, Class<? extends BiFunction<Long, Boolean, Outcome>> kind, SimulatedClasses classes) {
+        BiFunction<Long, Boolean, Outcome> run = classes.runs(kind);
         for (long seed = defect.firstSeed(); seed < defect.firstSeed() + SEEDS; seed++) {
             Outcome outcome = run.apply(seed, false);
             if (!outcome.oracle().isEmpty()
                     && INTACT.runs(kind).apply(seed, false).oracle().isEmpty()) {
                 System.out.printf("%-58s found by \"%s\" with seed %d%n", defect, outcome.oracle(), seed);
-                return;
+                return outcome.oracle();
             }
         }
-        assertThat(false).as("%s was not found with %d seeds", defect, SEEDS).isTrue();
+        throw new AssertionError("%s was not found with %d seeds".formatted(defect, SEEDS));
     }
 }

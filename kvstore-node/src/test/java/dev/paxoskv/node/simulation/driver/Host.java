@@ -18,6 +18,7 @@ import dev.paxoskv.node.replica.peers.SnapshotPull;
 import dev.paxoskv.node.replica.peers.SnapshotPullException;
 import dev.paxoskv.node.replica.space.SpaceQuota;
 import dev.paxoskv.node.simulation.SeededRandom;
+import dev.paxoskv.node.simulation.Violation;
 import dev.paxoskv.node.simulation.driver.Scheduler.ProcessThreads;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.storage.LogReader;
@@ -201,7 +202,9 @@ final class Host {
     /** Handles a fatal error that the node reports: its process ends, and a new one starts. */
     private void failed(ProcessThreads own, String reason) {
         cluster.note(index, "fails: " + reason);
-        if (!disk.hasFailed() && !wasFull) {
+        if (reason.contains(AssertionError.class.getName()) || reason.contains("protocol rule")) {
+            cluster.violated(Violation.ASSERTION, "n" + index + ": " + reason);
+        } else if (!disk.hasFailed() && !wasFull) {
             cluster.violated("healthy node stops", "n" + index + ": " + reason);
         }
         scheduler.after(dice.between(1_000_000L, 50_000_000L), () -> {

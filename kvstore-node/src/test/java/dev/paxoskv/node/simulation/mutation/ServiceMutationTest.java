@@ -32,12 +32,6 @@ class ServiceMutationTest {
     @ParameterizedTest
     @MethodSource("defects")
     void findsDefect(Defect defect) {
-        PatchedCore patched = new PatchedCore(defect.patches(), Replica.class, Logger.class);
-        MutationTest.search(
-                defect.name(),
-                defect.rule(),
-                defect.firstSeed(),
-                INTACT,
-                patched.create(ServiceSeed.class, LongFunction.class)::apply);
+        MutationTest.requireFound(defect, INTACT, ServiceSeed.class, Replica.class, Logger.class);
     }
 }

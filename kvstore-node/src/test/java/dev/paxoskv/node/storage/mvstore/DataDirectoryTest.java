@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
+import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.LogRecord;
@@ -113,11 +114,29 @@ class DataDirectoryTest {
         try (NodeStorage storage = open()) {
             storage.form(Workload.GENESIS);
             storage.append(List.of(new LogRecord.Accepted(entry(1)), new LogRecord.Accepted(entry(3))));
-            storage.append(List.of(new LogRecord.ChosenUpTo(3)));
+            storage.append(List.of(new LogRecord.ChosenUpTo(1)));
+            assertThatThrownBy(() -> storage.append(List.of(new LogRecord.ChosenUpTo(3))))
+                    .hasMessageContaining("protocol rule 6: the log lacks the chosen slot 2");
         }
         assertThatThrownBy(this::open)
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("log entries 1 to 3 are committed, but some are missing");
+    }
+
+    @Test
+    void stopsAtAPromiseThatFalls() {
+        try (NodeStorage storage = open()) {
+            storage.form(Workload.GENESIS);
+            storage.append(List.of(promise(1), promise(3)));
+            assertThatThrownBy(() -> storage.append(List.of(promise(2)))).hasMessageContaining("protocol rule 3");
+        }
+        try (NodeStorage storage = open()) {
+            assertThat(storage.recovered().promised().round()).isEqualTo(3);
+        }
+    }
+
+    private static LogRecord promise(long round) {
+        return new LogRecord.Promised(new Ballot(round, new MemberId(7)));
     }
 
     @Test

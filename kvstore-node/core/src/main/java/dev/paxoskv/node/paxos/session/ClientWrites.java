@@ -142,6 +142,7 @@ final class ClientWrites<R> {
     }
 
     private Command command(long sequence, Pending write) {
+        assert open && lowWaterMark() <= sequence : "protocol rule 9: sends write " + sequence + " outside its session";
         return new Command(session, sequence, lowWaterMark(), write.payload);
     }
 
@@ -296,6 +297,7 @@ final class ClientWrites<R> {
         for (Iterator<Pending> each = unsent.iterator(); each.hasNext(); ) {
             Pending write = each.next();
             if (write.deadline <= now) {
+                assert write.attempt.count == 0 : "protocol rule 9: a write that was sent fails as not done";
                 each.remove();
                 pendingBytes -= write.payload.length;
                 settle(write.request, new WriteOutcome.NotDone<>(failure), effects);

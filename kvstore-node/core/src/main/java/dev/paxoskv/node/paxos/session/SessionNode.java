@@ -369,6 +369,11 @@ public final class SessionNode<R> {
         return writes.isOpen();
     }
 
+    /** See {@link PaxosNode#checkInvariants}. */
+    public void checkInvariants() {
+        node.checkInvariants();
+    }
+
     /** Returns the current state of the node. */
     public PaxosNode.Status status() {
         return node.status();

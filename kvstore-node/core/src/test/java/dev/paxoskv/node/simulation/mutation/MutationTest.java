@@ -11,6 +11,7 @@ import dev.paxoskv.node.simulation.Violation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,10 +21,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Puts each defect into every node. An oracle must find it within a limited number of seeds. Prints the oracle and the seed.
+ * If an assertion of the product is first, the search runs again without assertions, because they would hide a blind oracle.
  */
 @Tag("full")
 class MutationTest {
     private static final long SEEDS = Long.getLong("simulation.mutation.seeds", 1000);
+    private static final String WITHOUT_ASSERTIONS = "without assertions";
 
     private static final LongFunction<String> INTACT = remembering(new Seed());
     private static final LongFunction<String> INTACT_PEACEFUL = remembering(new PeacefulSeed());
@@ -122,24 +125,42 @@ class MutationTest {
                 .flatMap(List::stream);
     }
 
-    @ParameterizedTest
-    @MethodSource("mutations")
-    void findsMutation(Mutation mutation) {
-        search(mutation.name(), mutation.source(), mutation.firstSeed(), INTACT, seed -> {
+    /** Returns the runs of the mutation with a name, in the classes of a {@link PatchedCore}. */
+    public static final class ByName implements Function<String, LongFunction<String>> {
+        @Override
+        public LongFunction<String> apply(String name) {
+            return runs(all().stream()
+                    .filter(mutation -> mutation.name().equals(name))
+                    .findFirst()
+                    .orElseThrow());
+        }
+    }
+
+    private static LongFunction<String> runs(Mutation mutation) {
+        return seed -> {
             Violation violation = Simulation.run(seed, mutation.defect()).violation();
             return violation == null ? "" : violation.oracle();
-        });
+        };
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutations")
+    @SuppressWarnings("unchecked") // the class is loaded anew, and its interface is the JDK's
+    void findsMutation(Mutation mutation) {
+        String name = mutation.name();
+        if (isAssertion(search(name, mutation.source(), mutation.firstSeed(), INTACT, runs(mutation)))) {
+            PatchedCore core = new PatchedCore(List.of());
+            core.disableAssertions();
+            Function<String, LongFunction<String>> byName = core.create(ByName.class, Function.class);
+            assertThat(search(name, WITHOUT_ASSERTIONS, mutation.firstSeed(), INTACT, byName.apply(name)))
+                    .isNotEqualTo(Violation.ASSERTION);
+        }
     }
 
     @ParameterizedTest
     @MethodSource("sourceDefects")
     void findsSourceDefect(MembershipDefects.Defect defect) {
-        search(
-                defect.name(),
-                defect.rule(),
-                defect.firstSeed(),
-                INTACT,
-                new PatchedCore(defect.patches()).create(Seed.class, LongFunction.class)::apply);
+        requireFound(defect, INTACT, Seed.class);
     }
 
     static Stream<MembershipDefects.Defect> peaceDefects() {
@@ -149,12 +170,7 @@ class MutationTest {
     @ParameterizedTest
     @MethodSource("peaceDefects")
     void findsDefectWithoutFaults(MembershipDefects.Defect defect) {
-        search(
-                defect.name(),
-                defect.rule(),
-                defect.firstSeed(),
-                INTACT_PEACEFUL,
-                new PatchedCore(defect.patches()).create(PeacefulSeed.class, LongFunction.class)::apply);
+        requireFound(defect, INTACT_PEACEFUL, PeacefulSeed.class);
     }
 
     static Stream<MembershipDefects.Defect> claimDefects() {
@@ -164,35 +180,46 @@ class MutationTest {
     @ParameterizedTest
     @MethodSource("claimDefects")
     void findsDoubleClaim(MembershipDefects.Defect defect) {
-        search(
-                defect.name(),
-                defect.rule(),
-                defect.firstSeed(),
-                new ClaimSeed(),
-                new PatchedCore(defect.patches()).create(ClaimSeed.class, LongFunction.class)::apply);
+        requireFound(defect, new ClaimSeed(), ClaimSeed.class);
     }
 
     @Test
     void findsDefectsOfClientSessions() {
         for (MembershipDefects.Defect defect : RetryDefects.all()) {
-            search(
-                    defect.name(),
-                    defect.rule(),
-                    defect.firstSeed(),
-                    new RetrySeed(),
-                    new PatchedCore(defect.patches()).create(RetrySeed.class, LongFunction.class)::apply);
+            requireFound(defect, new RetrySeed(), RetrySeed.class);
         }
     }
 
-    static void search(String name, String source, long first, LongFunction<String> intact, LongFunction<?> run) {
+    static void requireFound(
+            MembershipDefects.Defect defect,
+            LongFunction<String> intact,
+            Class<? extends LongFunction<String>> kind,
+            Class<?>... libraries) {
+        LongFunction<?> run = new PatchedCore(defect.patches(), libraries).create(kind, LongFunction.class);
+        if (isAssertion(search(defect.name(), defect.rule(), defect.firstSeed(), intact, run))) {
+            PatchedCore core = new PatchedCore(defect.patches(), libraries);
+            core.disableAssertions();
+            LongFunction<?> again = core.create(kind, LongFunction.class);
+            assertThat(search(defect.name(), WITHOUT_ASSERTIONS, defect.firstSeed(), intact, again))
+                    .isNotEqualTo(Violation.ASSERTION);
+        }
+    }
+
+    private static boolean isAssertion(Object oracle) {
+        return Violation.ASSERTION.equals(oracle);
+    }
+
+    /** Returns the first oracle that finds the defect. */
+    private static Object search(
+            String name, String source, long first, LongFunction<String> intact, LongFunction<?> run) {
         for (long seed = first; seed < first + SEEDS; seed++) {
             Object oracle = run.apply(seed);
             // "simulator" is a run that lost too many disks to continue, which says nothing about the defect
             if (!"".equals(oracle) && !"simulator".equals(oracle) && "".equals(intact.apply(seed))) {
                 System.out.printf("%-58s %-20s found by \"%s\" with seed %d%n", name, source, oracle, seed);
-                return;
+                return oracle;
             }
         }
-        assertThat(false).as("%s was not found with %d seeds", name, SEEDS).isTrue();
+        throw new AssertionError("%s (%s) was not found with %d seeds".formatted(name, source, SEEDS));
     }
 }

@@ -75,6 +75,11 @@ public class PatchedCore extends ClassLoader {
         patched = patches.isEmpty() ? Map.of() : compile(patches, classPath(libraries));
     }
 
+    /** Switches off the product's assertions, so that only oracles can find a defect. Call it before a class is loaded. */
+    public final void disableAssertions() {
+        setPackageAssertionStatus("dev.paxoskv", false);
+    }
+
     /** Whether this class comes from a patched file. */
     protected final boolean isPatched(String name) {
         return patched.containsKey(name);
