@@ -152,8 +152,7 @@ public record Target(Store store) implements Cutover.NewStore {
         }
     }
 
-    @Nullable
-    KeyValue get(ByteString key, long revision) {
+    @Nullable KeyValue get(ByteString key, long revision) {
         RangeResponse found = range(RangeRequest.newBuilder().setKey(key), revision);
         return found.getKvsCount() == 0 ? null : found.getKvs(0);
     }

@@ -25,6 +25,5 @@ public interface ClusterAccess {
     Duration timeout();
 
     /** Returns user and password, and asks for a missing password. Returns null if there is no user, or a token instead. */
-    @Nullable
-    UserPassword askForLogin();
+    @Nullable UserPassword askForLogin();
 }

@@ -178,8 +178,9 @@ class CatchUpTest {
             Replica first = cluster.start(0);
             cluster.start(1);
             writeLargeState(cluster, first);
-            LongSupplier used = () -> directory.resolve("n2/paxoskv.mv").toFile().length()
-                    - files.getLast().space().usage().reusable();
+            LongSupplier used =
+                    () -> directory.resolve("n2/paxoskv.mv").toFile().length()
+                            - files.getLast().space().usage().reusable();
             CompletableFuture<Void> full = new CompletableFuture<>();
             cluster.frames = frame -> {
                 if (frame == LARGE_VALUES && !full.isDone()) {

@@ -40,8 +40,7 @@ abstract class MemberChangeCommand extends ClientCommand {
     abstract void change(ClusterChanges cluster, ClusterInfo before, String member, ChangeReport report);
 
     /** The epoch that the change must apply to, if given. */
-    @Nullable
-    Long expectedEpoch() {
+    @Nullable Long expectedEpoch() {
         return expected.epoch();
     }
 }

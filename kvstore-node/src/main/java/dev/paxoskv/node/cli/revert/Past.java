@@ -59,8 +59,7 @@ final class Past {
     }
 
     /** Returns the point that the user gave, or else that of a snapshot, unless one revision is selected. */
-    @Nullable
-    PointInTime orOfSnapshot(@Nullable PointInTime given, Selection selection) {
+    @Nullable PointInTime orOfSnapshot(@Nullable PointInTime given, Selection selection) {
         if (given != null || selection.oneRevision() || location == null) {
             return given;
         }

@@ -77,7 +77,8 @@ class WriteRetriesTest {
                 .addSuccess(RequestOp.newBuilder().setRequestPut(PUT))
                 .build();
         DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(KEY).build();
-        CompactionRequest compaction = CompactionRequest.newBuilder().setRevision(1).build();
+        CompactionRequest compaction =
+                CompactionRequest.newBuilder().setRevision(1).build();
 
         assertThatThrownBy(() -> asGoClient().put(PUT)).hasMessage(REPEATABLE);
         assertThatThrownBy(() -> asGoClient().txn(txn)).hasMessage(REPEATABLE);

@@ -75,9 +75,8 @@ public final class TransferRun implements BiFunction<Long, Boolean, Outcome> {
             cluster.hosts().forEach(Host::start);
             clients.start();
             cluster.hosts().forEach(this::write);
-            Host receiver = dice.oneOf(cluster.hosts().stream()
-                    .filter(host -> !isLeader(host))
-                    .toList());
+            Host receiver = dice.oneOf(
+                    cluster.hosts().stream().filter(host -> !isLeader(host)).toList());
             List<Host> others =
                     cluster.hosts().stream().filter(host -> host != receiver).toList();
             fallBehind(receiver, others.getFirst());

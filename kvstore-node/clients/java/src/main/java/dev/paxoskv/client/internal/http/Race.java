@@ -87,8 +87,7 @@ final class Race implements AutoCloseable {
     }
 
     /** Returns the next attempt that ends, or null if there is none. At the deadline, all open attempts fail. */
-    @Nullable
-    Attempt next() {
+    @Nullable Attempt next() {
         nextStart = System.nanoTime();
         try {
             while (!client.isStopped() && deadline.left() > 0 && advance()) {
