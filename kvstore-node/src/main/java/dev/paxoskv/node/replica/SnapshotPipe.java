@@ -30,8 +30,9 @@ final class SnapshotPipe {
     boolean awaitRoom(long nanos) throws InterruptedException {
         lock.lock();
         try {
-            if (!closed && usedBytes >= CAPACITY_BYTES) {
-                var _ = changed.awaitNanos(nanos);
+            long left = nanos;
+            while (!closed && usedBytes >= CAPACITY_BYTES && left > 0) {
+                left = changed.awaitNanos(left);
             }
             return !closed && usedBytes < CAPACITY_BYTES;
         } finally {

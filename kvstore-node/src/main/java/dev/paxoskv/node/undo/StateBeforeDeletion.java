@@ -63,7 +63,11 @@ public final class StateBeforeDeletion<T> {
         this.use = use;
     }
 
-    /** @param to null for the last revision before the deletion, or the point of a snapshot */
+    /**
+     * Finds the old state, and returns the result of its use.
+     *
+     * @param to null for the last revision before the deletion, or the point of a snapshot
+     */
     public T use(@Nullable PointInTime to) {
         KeyValue now = client.read(target.key());
         if (now != null && target.isTerminating(now.value())) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings({"ByteBufferBackingArray", "ReferenceEquality"}) // it compares the identity of whole arrays
 class FrameMarshallerTest {
     private final FrameMarshaller marshaller = new FrameMarshaller();
 

@@ -72,6 +72,7 @@ class PeerSnapshotTest {
     }
 
     @Test
+    @SuppressWarnings("ByteBufferBackingArray") // it counts whole arrays
     void receivesAllFramesInAFewArrays() throws Exception {
         try (TestNode sender = new TestNode(1, OPTIONS);
                 TestNode receiver = new TestNode(2, OPTIONS)) {

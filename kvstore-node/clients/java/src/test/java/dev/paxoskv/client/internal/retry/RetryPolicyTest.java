@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RetryPolicyTest {
-    private static final RuntimeException BUSY = new IllegalStateException("busy");
+    private final RuntimeException busy = new IllegalStateException("busy");
 
     private int calls;
 
@@ -34,7 +34,7 @@ class RetryPolicyTest {
                     return "done";
                 },
                 IllegalStateException.class,
-                BUSY::equals);
+                busy::equals);
     }
 
     @Test
@@ -75,19 +75,19 @@ class RetryPolicyTest {
 
     @Test
     void makesTheLastAttemptAndNoMore() {
-        assertThat(call(RetryPolicy.fixed(Duration.ZERO).withMaxAttempts(3), BUSY, BUSY))
+        assertThat(call(RetryPolicy.fixed(Duration.ZERO).withMaxAttempts(3), busy, busy))
                 .isEqualTo("done");
-        assertThatThrownBy(() -> call(RetryPolicy.fixed(Duration.ZERO).withMaxAttempts(3), BUSY, BUSY, BUSY))
-                .isSameAs(BUSY);
+        assertThatThrownBy(() -> call(RetryPolicy.fixed(Duration.ZERO).withMaxAttempts(3), busy, busy, busy))
+                .isSameAs(busy);
         assertThat(calls).isEqualTo(3);
     }
 
     @Test
     void retriesOnlyWithinTheTimeLimit() {
-        assertThat(call(RetryPolicy.fixed(Duration.ZERO).withTimeLimit(ofDays(1)), BUSY))
+        assertThat(call(RetryPolicy.fixed(Duration.ZERO).withTimeLimit(ofDays(1)), busy))
                 .isEqualTo("done");
-        assertThatThrownBy(() -> call(RetryPolicy.fixed(Duration.ZERO).withTimeLimit(Duration.ZERO), BUSY))
-                .isSameAs(BUSY);
+        assertThatThrownBy(() -> call(RetryPolicy.fixed(Duration.ZERO).withTimeLimit(Duration.ZERO), busy))
+                .isSameAs(busy);
     }
 
     @Test
@@ -111,7 +111,7 @@ class RetryPolicyTest {
     void anInterruptEndsTheRetriesAndRemains() {
         Thread.currentThread().interrupt();
         try {
-            assertThatThrownBy(() -> call(RetryPolicy.fixed(ofDays(1)), BUSY)).isSameAs(BUSY);
+            assertThatThrownBy(() -> call(RetryPolicy.fixed(ofDays(1)), busy)).isSameAs(busy);
             assertThat(Thread.currentThread().isInterrupted()).isTrue();
         } finally {
             Thread.interrupted();
