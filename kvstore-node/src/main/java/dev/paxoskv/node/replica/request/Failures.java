@@ -26,6 +26,7 @@ public final class Failures {
                         Kind.NO_LEADER,
                         "no leader was reached in time, so nothing was done; a majority of the members must be running"
                                 + " and connected. Retry, here or at another node");
+            case CATCHING_UP -> notServing("this member is still catching up with the log");
             case REMOVED -> notServing("this member was removed from its cluster");
             case OVERLOADED -> overloaded();
         };

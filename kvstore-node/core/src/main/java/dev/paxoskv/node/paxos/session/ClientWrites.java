@@ -276,7 +276,7 @@ final class ClientWrites<R> {
         opening = Attempt.NEVER;
     }
 
-    void tick(long now, List<SessionEffect<R>> effects) {
+    void tick(long now, boolean hasLeader, List<SessionEffect<R>> effects) {
         resendDue = true;
         List<Long> late = new ArrayList<>();
         for (var entry : pending.entrySet()) {
@@ -285,7 +285,7 @@ final class ClientWrites<R> {
             }
         }
         late.forEach(sequence -> remove(sequence, new WriteOutcome.Unknown<>(), effects));
-        endUnsent(now, Failure.NO_LEADER, effects);
+        endUnsent(now, hasLeader && !open ? Failure.CATCHING_UP : Failure.NO_LEADER, effects);
     }
 
     /** Stops sending, because this node was removed. */

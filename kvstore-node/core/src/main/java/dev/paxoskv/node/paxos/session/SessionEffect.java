@@ -73,6 +73,8 @@ public sealed interface SessionEffect<R> {
     enum Failure {
         /** No leader was reached before the deadline. */
         NO_LEADER,
+        /** This node has a leader, but has not applied enough of the log since its start to open its session. */
+        CATCHING_UP,
         /** This node was removed from its cluster. */
         REMOVED,
         /** A queue is full: retry later, with fewer requests. */

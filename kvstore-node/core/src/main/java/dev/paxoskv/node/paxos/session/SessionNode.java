@@ -195,7 +195,7 @@ public final class SessionNode<R> {
     private void tick() {
         now++;
         run(new Input.Tick());
-        writes.tick(now, effects);
+        writes.tick(now, !leader.equals(Ballot.ZERO) && node.isQuorumConnected(), effects);
         reads.tick(now, effects);
         changes.tick(now, effects);
         if (removed) {

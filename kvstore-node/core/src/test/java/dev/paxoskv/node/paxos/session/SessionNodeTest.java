@@ -2,6 +2,7 @@ package dev.paxoskv.node.paxos.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.paxos.message.Envelope;
@@ -56,12 +57,39 @@ class SessionNodeTest {
     }
 
     @Test
+    void writeBeforeTheSessionOpensFailsAsCatchingUpOnlyWhileThereIsALeader() {
+        Ballot ballot = new Ballot(1, new MemberId(2));
+        receiveFromLeader(new Message.Prepare(ballot, 1));
+        List<SessionEffect<String>> effects = new ArrayList<>(
+                follower.step(new SessionInput.Writes<>(List.of(new SessionInput.Write(1, new byte[1], 50)))));
+        for (int i = 0; i < 50; i++) {
+            receiveFromLeader(new Message.Heartbeat(ballot, i + 1, 1_000, 1));
+            for (SessionEffect<String> effect : follower.step(new SessionInput.Tick<>())) {
+                effects.add(effect);
+                if (effect instanceof SessionEffect.Protocol<String>(Effect.Send(Envelope sent))
+                        && sent.message() instanceof Message.ElectionRequest(long round)) {
+                    receiveFromLeader(new Message.ElectionReply(round, ballot, ballot, true, 1_000));
+                }
+            }
+        }
+
+        assertThat(effects)
+                .contains(new WriteSettled<>(1, new WriteOutcome.NotDone<>(SessionEffect.Failure.CATCHING_UP)));
+        assertThat(writeUntilItsDeadline(2))
+                .contains(new WriteSettled<>(2, new WriteOutcome.NotDone<>(SessionEffect.Failure.NO_LEADER)));
+    }
+
+    @Test
     void unsentWriteOfRemovedMemberFailsWithThatReason() {
-        follower.step(new SessionInput.Received<>(new Envelope(
-                genesis.cluster(), new MemberId(2), SELF, Envelope.PROTOCOL_VERSION, new Message.Removed(2))));
+        receiveFromLeader(new Message.Removed(2));
 
         assertThat(writeUntilItsDeadline(1))
                 .contains(new WriteSettled<>(1, new WriteOutcome.NotDone<>(SessionEffect.Failure.REMOVED)));
+    }
+
+    private void receiveFromLeader(Message message) {
+        follower.step(new SessionInput.Received<>(
+                new Envelope(genesis.cluster(), new MemberId(2), SELF, Envelope.PROTOCOL_VERSION, message)));
     }
 
     private List<SessionEffect<String>> writeUntilItsDeadline(long request) {
