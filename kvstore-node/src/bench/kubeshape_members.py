@@ -41,6 +41,7 @@ class Members(Etcd):
         self.system, self.files = system, files
         self.memory_groups: list[pathlib.Path] = []
         self.joined: set[int] = set()  # the members that are no founders
+        self.removed: set[int] = set()
 
     def data(self, node: int) -> pathlib.Path:
         return self.directory / f"data/n{node}"
@@ -122,6 +123,7 @@ class Members(Etcd):
         members = self.change(via, "list", {})["members"]
         (member,) = (each["ID"] for each in members if each["peerURLs"] == [self.peer_url(node)])
         self.change(via, "remove", {"ID": member})
+        self.removed.add(node)
         self.stop(node)
         shutil.rmtree(self.data(node))
 
@@ -132,6 +134,7 @@ class Members(Etcd):
                 ports.append(port)
         member = self.change(via, "add", {"peerURLs": [self.peer_url(node)], "isLearner": True})["member"]["ID"]
         self.joined.add(node)
+        self.removed.discard(node)
         self.processes[node : node + 1] = [self.launch(node)]
 
         def is_promoted() -> bool:
@@ -176,7 +179,7 @@ class Members(Etcd):
             if control_groups.ran_out_of_memory(group):
                 raise RuntimeError(f"member {node} was killed at its memory limit")
         for node, process in enumerate(self.processes):
-            if process.poll() is not None:
+            if process.poll() is not None and node not in self.removed:
                 raise RuntimeError(f"member {node} exited with {process.returncode}")
 
     def statistic(self, file: str, name: str) -> list[int]:
