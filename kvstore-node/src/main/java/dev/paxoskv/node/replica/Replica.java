@@ -13,6 +13,7 @@ import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
+import dev.paxoskv.node.paxos.session.SessionEffect.Failure;
 import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.replica.NodeStatus.State;
 import dev.paxoskv.node.replica.core.CoreInput;
@@ -123,6 +124,15 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
 
     @Override
     public CompletableFuture<Reply> write(Operation request) {
+        return write(request, false);
+    }
+
+    @Override
+    public CompletableFuture<Reply> writeUnlessCatchingUp(Operation request) {
+        return write(request, true);
+    }
+
+    private CompletableFuture<Reply> write(Operation request, boolean clientRetries) {
         Configuration latest = threads.coreView().protocol().latest();
         int level = latest.featureLevel();
         Operation operation = OperationValidator.atLevel(request, level);
@@ -149,8 +159,24 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
             return failed(ErrorCode.REQUEST_TOO_LARGE);
         }
         RequestFuture<Reply> reply = new WriteFuture();
-        submit(new CoreInput.Write(command, reply), reply);
+        if (clientRetries && isCatchingUp()) {
+            // The core never sees this write, so it cannot take effect later.
+            CompletableFuture.delayedExecutor(options.rejectionDelay().toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(() -> reply.completeExceptionally(Failures.notDone(Failure.CATCHING_UP)));
+        } else {
+            submit(new CoreInput.Write(command, reply), reply);
+        }
         return reply;
+    }
+
+    /**
+     * Whether this member has loaded the data of its start, but cannot serve writes yet. The core sends none until this member
+     * has applied the opening of its session, which follows everything that it has missed.
+     */
+    private boolean isCatchingUp() {
+        return (!threads.coreView().sessionOpen() || threads.load().isRunning())
+                && loaded().isDone()
+                && phase().detail().isEmpty();
     }
 
     /** The retry of an executed write adds no data. */

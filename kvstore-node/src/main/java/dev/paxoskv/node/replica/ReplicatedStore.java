@@ -30,6 +30,14 @@ public interface ReplicatedStore {
     CompletableFuture<Reply> write(Operation operation);
 
     /**
+     * Like {@link #write}, for a client that repeats a rejected write at its next endpoint. While this node catches up after a
+     * start or a snapshot, the write does not wait for that, and fails without an effect.
+     */
+    default CompletableFuture<Reply> writeUnlessCatchingUp(Operation operation) {
+        return write(operation);
+    }
+
+    /**
      * Returns a state to read from.
      *
      * @param consistency the required consistency

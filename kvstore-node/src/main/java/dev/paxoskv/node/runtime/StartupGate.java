@@ -140,6 +140,11 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     }
 
     @Override
+    public CompletableFuture<Reply> writeUnlessCatchingUp(Operation operation) {
+        return whenAdmitted(running -> running.writeUnlessCatchingUp(operation));
+    }
+
+    @Override
     public CompletableFuture<ReadView> read(Consistency consistency, Principal reader) {
         if (consistency != Consistency.STALE) {
             return whenAdmitted(running -> running.read(consistency, reader));

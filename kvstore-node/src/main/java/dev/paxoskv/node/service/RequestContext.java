@@ -39,6 +39,7 @@ public final class RequestContext {
     private volatile long started;
     private volatile long timeoutNanos = Long.MAX_VALUE;
     private volatile boolean canceled;
+    private volatile boolean clientRetries;
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable CompletableFuture<?> cancelable;
     private volatile @Nullable Scope scope;
@@ -151,6 +152,15 @@ public final class RequestContext {
 
     @Nullable SessionAttempt attempt() {
         return attempt;
+    }
+
+    /** Says that the client repeats a write at its next endpoint if this node does not serve. */
+    public void retriedByClient() {
+        clientRetries = true;
+    }
+
+    boolean clientRetries() {
+        return clientRetries;
     }
 
     /** Makes the request wait for the memory of its port. */

@@ -73,6 +73,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     private long keptSlot;
     private RequestException.@Nullable Kind failure;
     private boolean led = true;
+    private boolean catchingUp;
     private NodeStatus.State state = NodeStatus.State.SERVING;
     private SpaceStatus space = SpaceStatus.UNLIMITED;
     private volatile @Nullable AuthState oldUsers;
@@ -123,6 +124,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         space = SpaceStatus.UNLIMITED;
         failure = null;
         led = true;
+        catchingUp = false;
         state = NodeStatus.State.SERVING;
         oldUsers = null;
         heldRead = null;
@@ -191,6 +193,22 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     /** Sets whether the node knows a leader. */
     public synchronized void lead(boolean hasLeader) {
         led = hasLeader;
+    }
+
+    /** Rejects the later writes that do not wait while a node catches up. */
+    public synchronized void catchUp() {
+        catchingUp = true;
+    }
+
+    @Override
+    public CompletableFuture<Reply> writeUnlessCatchingUp(Operation operation) {
+        synchronized (this) {
+            if (catchingUp) {
+                return CompletableFuture.failedFuture(
+                        new RequestException(RequestException.Kind.NOT_SERVING, "catching up"));
+            }
+        }
+        return write(operation);
     }
 
     /** Sets the state that the node reports. */

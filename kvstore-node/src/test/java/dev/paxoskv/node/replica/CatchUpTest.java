@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.snapshot.Frame;
 import dev.paxoskv.node.snapshot.FrameSource;
 import dev.paxoskv.node.snapshot.SnapshotReader;
@@ -361,6 +362,73 @@ class CatchUpTest {
             cluster.frames = frame -> true;
             assertSameState(deaf, nodes.getFirst());
         }
+    }
+
+    /** Both writes arrive before the member learns that it needs a snapshot. */
+    @Test
+    void lateMemberRejectsOnlyTheWriteThatItsClientRepeats() {
+        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options())) {
+            Replica first = cluster.start(0);
+            cluster.start(1);
+            writeUntilTruncated(cluster, first);
+            cluster.deaf.add(cluster.member(2).id());
+            Replica late = cluster.start(2);
+            await(() -> late.status().detail().isEmpty());
+            CompletableFuture<Reply> waiting = late.write(putOf("waiting"));
+
+            assertRejectedAfterDelay(late, "repeated");
+            assertThat(waiting).isNotDone();
+
+            CompletableFuture<Boolean> released = new CompletableFuture<>();
+            cluster.frames = frame -> released.join();
+            cluster.deaf.clear();
+            try {
+                await(() -> late.status().detail().contains("copies the state"));
+                assertRejectedAfterDelay(late, "repeated");
+                assertThat(waiting).isNotDone();
+            } finally {
+                released.complete(true);
+            }
+
+            assertThat(waiting.join()).isInstanceOf(Reply.PutReply.class);
+            assertSameState(late, first);
+            assertThat(get(first, "repeated")).isEqualTo("(none)");
+            assertThat(late.writeUnlessCatchingUp(putOf("repeated")).join()).isInstanceOf(Reply.PutReply.class);
+        }
+    }
+
+    @Test
+    void memberThatHasCaughtUpKeepsWriteThatItsClientRepeats() {
+        try (LocalReplicas cluster = new LocalReplicas(directory, 3, options())) {
+            Replica member = cluster.startAll().getLast();
+            await(() -> member.status().isReady());
+            cluster.deaf.add(member.status().member());
+            await(() -> !hasLeader(member));
+
+            CompletableFuture<Reply> write = member.writeUnlessCatchingUp(putOf("k"));
+            await(() -> write.isDone() || member.status().pendingWrites() > 0);
+            cluster.deaf.clear();
+
+            assertThat(write.join()).isInstanceOf(Reply.PutReply.class);
+        }
+    }
+
+    /** etcd's Go client repeats a write 99 times, each after 25 ms with a jitter of 10%. */
+    private static void assertRejectedAfterDelay(Replica node, String key) {
+        long before = System.nanoTime();
+        assertThat(node.writeUnlessCatchingUp(putOf(key)))
+                .failsWithin(PATIENT.dividedBy(2))
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOfSatisfying(
+                        RequestException.class,
+                        rejection -> assertThat(rejection.kind()).isEqualTo(RequestException.Kind.NOT_SERVING));
+        Duration attempt = Duration.ofNanos(System.nanoTime() - before).plusMillis(22);
+        assertThat(attempt.multipliedBy(99)).as("spans the request timeout").isGreaterThanOrEqualTo(PATIENT);
+    }
+
+    private static Operation putOf(String key) {
+        return Operation.Put.of(key.getBytes(UTF_8), VALUE);
     }
 
     private static boolean hasLeader(Replica node) {

@@ -94,6 +94,9 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     /** Ties an identified request to this call, and returns the context for its service. */
     Context adopt(RequestContext request) {
         identified = request.in(memory);
+        if (clientRetries) {
+            request.retriedByClient();
+        }
         if (kind != CallKind.SHORT) {
             guard(request);
             if (PiecewiseCall.isOfGrpcServer(this)) {

@@ -88,6 +88,15 @@ class WriteRetriesTest {
         assertThat(connection.answer(PUT)).isEqualTo("UNAVAILABLE: etcdserver: server stopped");
     }
 
+    @Test
+    void onlyTheWritesOfTheGoClientDoNotWaitWhileTheMemberCatchesUp() {
+        etcd.store.catchUp();
+
+        assertThatThrownBy(() -> asGoClient().put(PUT)).hasMessage(REPEATABLE);
+        connection.kv().put(PUT);
+        assertThat(version()).isOne();
+    }
+
     @ParameterizedTest
     @CsvSource({"NO_LEADER, no leader", "OVERLOADED, too many requests", "UNKNOWN, request timed out"})
     void otherErrorsKeepTheirText(Kind kind, String text) {
