@@ -34,12 +34,11 @@ public final class PointArguments {
         }
     }
 
-    /** Returns the revision of a point. Ask once for a command, because a distance means a later time each time. */
-    public static long resolve(RestClient client, PointInTime point) {
-        return resolve(client, point, null);
-    }
-
-    /** The same with another consistency than {@code linearizable}. */
+    /**
+     * Returns the revision of a point. Ask once for a command, because a distance means a later time each time.
+     *
+     * @param consistency null for {@code linearizable}
+     */
     public static long resolve(RestClient client, PointInTime point, @Nullable Object consistency) {
         if (point instanceof PointInTime.Revision(long revision)) {
             return revision;
