@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands in processes whose output cannot be written. */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class ClosedPipeTest {
     /** Opens a named pipe for writing, and closes its only reader before the command starts. */
     private static final String CLOSED = "mkfifo pipe; exec 3<>pipe >pipe 3<&-";
