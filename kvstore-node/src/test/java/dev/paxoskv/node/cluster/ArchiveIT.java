@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.offline.SeaweedServer;
-import dev.paxoskv.node.cluster.ledger.Pace;
-import dev.paxoskv.node.cluster.ledger.Stored;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

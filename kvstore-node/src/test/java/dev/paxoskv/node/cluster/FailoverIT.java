@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.etcd.PutRequest;
-import dev.paxoskv.node.cluster.ledger.Pace;
-import dev.paxoskv.node.cluster.ledger.Stored;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

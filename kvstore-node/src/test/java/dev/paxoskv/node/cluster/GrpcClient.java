@@ -7,7 +7,6 @@ import dev.paxoskv.etcd.PutRequest;
 import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.etcd.RangeResponse;
 import dev.paxoskv.node.cluster.Answer.Done;
-import dev.paxoskv.node.cluster.ledger.Stored;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -113,16 +112,6 @@ public final class GrpcClient implements AutoCloseable {
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
         return call(
                 () -> stub().range(request).getKvsList().stream().findFirst().map(GrpcClient::stored));
-    }
-
-    /** Reads a key at this revision from the state of this node. */
-    public Optional<Stored> getHere(String key, long revision) {
-        RangeRequest request = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key))
-                .setSerializable(true)
-                .setRevision(revision)
-                .build();
-        return stub().range(request).getKvsList().stream().findFirst().map(GrpcClient::stored);
     }
 
     /** Reads all keys at this revision from the state of this node, in key order. */

@@ -10,8 +10,6 @@ import dev.paxoskv.etcd.LeaseGrpc;
 import dev.paxoskv.etcd.LeaseKeepAliveRequest;
 import dev.paxoskv.etcd.PutRequest;
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cluster.ledger.Pace;
-import dev.paxoskv.node.cluster.ledger.Stored;
 import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;

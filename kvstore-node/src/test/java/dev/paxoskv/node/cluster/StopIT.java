@@ -2,7 +2,6 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cluster.ledger.Stored;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Path;

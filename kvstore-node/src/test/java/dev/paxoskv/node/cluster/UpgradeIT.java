@@ -3,19 +3,12 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.paxoskv.node.cluster.ledger.FailoverWriter;
-import dev.paxoskv.node.cluster.ledger.Ledger;
-import dev.paxoskv.node.cluster.ledger.NodeContents;
-import dev.paxoskv.node.cluster.ledger.Reader;
-import dev.paxoskv.node.cluster.ledger.Verdict;
+import dev.paxoskv.node.faults.FailoverLoad;
 import dev.paxoskv.node.paxos.message.Envelope;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,16 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 class UpgradeIT {
-    private static final int WRITERS = 4;
-    private static final Duration END = Duration.ofMinutes(2);
-
     /** Writes between two steps, so that each mix of builds is under load. */
     private static final long WRITES_PER_STEP = 300;
 
     @TempDir
     Path directory;
-
-    private final Ledger ledger = new Ledger();
 
     @Test
     void noRequestFailsDuringAnUpgradeFromTheLatestRelease() throws Exception {
@@ -80,37 +68,30 @@ class UpgradeIT {
             System.out.println("UpgradeIT is skipped: git history without commit " + release.commit());
         }
         assumeTrue(previous.isPresent(), "git history without commit " + release.commit());
-        try (TestCluster cluster = new TestCluster(3, directory);
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (TestCluster cluster = new TestCluster(3, directory)) {
             for (Member member : cluster.members()) {
                 member.process()
                         .launchedBy(previous.get())
                         .with("PAXOSKV_REQUEST_TIMEOUT", "1m") // for slow machines
-                        .with("PAXOSKV_COMPACTION_RETENTION", "0s") // the verdict reads every revision
+                        .with("PAXOSKV_COMPACTION_RETENTION", "0s") // the judge reads every revision
                         .with("PAXOSKV_COMPACTION_MAX_REVISIONS", "0");
             }
             cluster.start();
-            startClients(cluster.members(), threads);
-            try {
-                awaitWrites();
+            FailoverLoad load = new FailoverLoad(cluster.members());
+            try (load) {
+                awaitWrites(load);
                 cluster.member(0).http().snapshot(oldSnapshot());
                 for (Member member : leaderLast(cluster)) {
                     upgrade(cluster, member);
-                    awaitWrites();
+                    awaitWrites(load);
                 }
                 awaitFeatureLevel(cluster);
-                awaitWrites();
-            } finally {
-                ledger.close(threads, END);
+                awaitWrites(load);
             }
             cluster.awaitLevel();
-            List<NodeContents> contents =
-                    cluster.members().stream().map(NodeContents::new).toList();
-            new Verdict(ledger, contents, cluster.member(0).revision()).judge();
+            assertThat(load.judge()).isEmpty();
             afterwards.accept(previous.get(), cluster.member(0));
         }
-        System.out.println(ledger.counts());
-        assertThat(ledger.violations()).isEmpty();
         assertRestoresOldSnapshot();
     }
 
@@ -162,14 +143,6 @@ class UpgradeIT {
         assertThat(upgraded.process().output()).contains("has format");
     }
 
-    private void startClients(List<Member> members, ExecutorService threads) {
-        for (int i = 0; i < WRITERS; i++) {
-            threads.execute(new FailoverWriter(members, ledger, i, true));
-            threads.execute(new FailoverWriter(members, ledger, i, false));
-        }
-        threads.execute(new Reader(members, ledger, 0));
-    }
-
     /** The order of the upgrade guide. */
     private static List<Member> leaderLast(TestCluster cluster) {
         Member leader = cluster.awaitLeader();
@@ -186,14 +159,14 @@ class UpgradeIT {
         cluster.awaitReady(member);
     }
 
-    private void awaitWrites() {
-        long goal = ledger.counted(FailoverWriter.WRITTEN) + WRITES_PER_STEP;
+    private static void awaitWrites(FailoverLoad load) {
+        long goal = load.written() + WRITES_PER_STEP;
         Await.until(
-                () -> "writes continue: " + ledger.violations(),
+                () -> "writes continue: " + load.violations(),
                 TestCluster.PATIENCE,
-                () -> ledger.counted(FailoverWriter.WRITTEN) >= goal
-                        || !ledger.violations().isEmpty());
-        assertThat(ledger.violations()).isEmpty();
+                () -> load.written() >= goal
+                        || !load.violations().isEmpty());
+        assertThat(load.violations()).isEmpty();
     }
 
     /** The cluster uses new features only when all nodes support them. */

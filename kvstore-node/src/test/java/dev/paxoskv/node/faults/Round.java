@@ -3,7 +3,7 @@ package dev.paxoskv.node.faults;
 import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.Member;
-import dev.paxoskv.node.cluster.ledger.Pace;
+import dev.paxoskv.node.cluster.Pace;
 import dev.paxoskv.node.faults.FaultPlan.Step;
 import dev.paxoskv.node.simulation.clients.Call;
 import dev.paxoskv.node.simulation.clients.Operations.Put;

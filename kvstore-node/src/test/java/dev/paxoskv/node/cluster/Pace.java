@@ -1,6 +1,5 @@
-package dev.paxoskv.node.cluster.ledger;
+package dev.paxoskv.node.cluster;
 
-import dev.paxoskv.node.cluster.Await;
 import java.util.concurrent.TimeUnit;
 
 /** Limits the requests per second of one client. Does not make up for missed requests. Not thread-safe. */

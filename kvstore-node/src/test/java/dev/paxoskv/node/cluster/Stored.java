@@ -1,4 +1,4 @@
-package dev.paxoskv.node.cluster.ledger;
+package dev.paxoskv.node.cluster;
 
 /**
  * A key and its value on one node.
