@@ -3,23 +3,20 @@ package dev.paxoskv.node.aging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.CheapLogins;
+import dev.paxoskv.node.cluster.HttpNode;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.Program;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,43 +37,29 @@ final class AgedCluster implements AutoCloseable {
     static final int LARGE_KEYS = 28;
 
     private static final int LARGE_BYTES = 128 << 10;
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration REQUEST_LIMIT = Duration.ofMinutes(1);
 
     /** Caches, the log and the history are small, so that their growth does not look like a leak. */
     private static final String OPTIONS =
             "-Xmx512m -Dpaxoskv.storage.cache-megabytes=1 -Dpaxoskv.storage.tail-entries=10000"
                     + " -Dpaxoskv.storage.checkpoint-interval=2s -Dpaxoskv.compaction.retention=10s ";
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .sslContext(TestCertificates.ROOT.client().context())
-            .build();
     private final TestCluster cluster;
     private final Path directory;
     private volatile String token = "";
 
     AgedCluster(Path directory, Path launcher, String javaOptions) {
         this.directory = directory;
-        cluster = new TestCluster(3, directory);
-        members()
-                .forEach(member -> member.process()
-                        .launchedBy(launcher)
-                        .with("PAXOSKV_JAVA_OPTS", OPTIONS + javaOptions)
-                        .with(
-                                "PAXOSKV_TLS_CERT_FILE",
-                                TestCertificates.NODE.certificate().toString())
-                        .with(
-                                "PAXOSKV_TLS_KEY_FILE",
-                                TestCertificates.NODE.key().toString())
-                        .with(
-                                "PAXOSKV_TLS_CA_FILE",
-                                TestCertificates.NODE.authority().toString()));
+        cluster = TestCluster.in(directory)
+                .tls(true)
+                .clientTimeout(REQUEST_LIMIT)
+                .launchedBy(launcher)
+                .with("PAXOSKV_JAVA_OPTS", OPTIONS + javaOptions)
+                .build(3);
     }
 
     void start() {
-        members().forEach(member -> member.process().start());
-        members().forEach(member -> call(member, "GET /q/health/ready", ""));
-        Member first = cluster.member(0);
+        Member first = cluster.start().member(0);
         for (int key = 0; key < LARGE_KEYS; key++) {
             call(first, "PUT /api/v1/kv/large/" + key, "x".repeat(LARGE_BYTES));
         }
@@ -148,18 +131,14 @@ final class AgedCluster implements AutoCloseable {
     }
 
     private JsonNode json(Member member, String line, String body) {
-        try {
-            return JSON.readTree(call(member, line, body));
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        return HttpNode.json(new String(call(member, line, body), UTF_8));
     }
 
     /** Repeats a request until it has taken effect. Its body has single quotes in place of double quotes. */
     private byte[] call(Member member, String line, String body) {
         String[] words = line.split(" ", 2);
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create("https://127.0.0.1:" + member.ports().http() + words[1]))
+        HttpRequest.Builder request = member.http()
+                .request(words[1])
                 .method(words[0], BodyPublishers.ofString(body.replace('\'', '"')))
                 .header("Content-Type", "application/json");
         if (!token.isEmpty()) {
@@ -169,8 +148,10 @@ final class AgedCluster implements AutoCloseable {
         String problem = "";
         while (member.process().isAlive() && System.nanoTime() < end) {
             try {
-                HttpResponse<byte[]> response = http.sendAsync(request.build(), BodyHandlers.ofByteArray())
-                        .orTimeout(1, TimeUnit.MINUTES)
+                HttpResponse<byte[]> response = member.http()
+                        .client()
+                        .sendAsync(request.build(), BodyHandlers.ofByteArray())
+                        .orTimeout(REQUEST_LIMIT.toSeconds(), TimeUnit.SECONDS)
                         .join();
                 problem = new String(response.body(), UTF_8);
                 if (response.statusCode() == 200 || response.statusCode() == 201 || problem.contains("_exists\"")) {
@@ -190,7 +171,6 @@ final class AgedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
         cluster.close();
     }
 }

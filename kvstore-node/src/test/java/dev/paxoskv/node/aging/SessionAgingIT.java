@@ -82,7 +82,7 @@ class SessionAgingIT {
 
     /** Keeps one connection, because a handshake for each session would take most of the time. */
     private static void work(Member member, int sessions) {
-        URI node = URI.create("https://127.0.0.1:" + member.ports().http());
+        URI node = URI.create(member.http().url());
         try (RestClient client = new RestClient(SessionAgingIT::connection, List.of(node), Terms.LIBRARY)
                 .retrying(TestCluster.PATIENCE)) {
             for (int i = 0; i < sessions; i++) {

@@ -9,7 +9,6 @@ import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.PackagedProgram;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.cluster.TlsNode;
 import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,7 +126,8 @@ final class CommandTour {
         unvisited.remove(name);
         NodeProcess process = new NodeProcess(words(line), directory.resolve(name + ".log")).start();
         Await.until(process::output, TestCluster.PATIENCE, () -> !process.isAlive() || isReady.test(process.output()));
-        if (!process.isAlive() || TlsNode.MISSING_PART.matcher(process.output()).find()) {
+        if (!process.isAlive()
+                || NativeExecutable.MISSING_PART.matcher(process.output()).find()) {
             failures.add(line + ": " + process.output());
         }
         return process;
@@ -178,7 +178,7 @@ final class CommandTour {
         String all = run.text() + run.errors();
         if (run.exitCode() != exitCode
                 || !all.contains(expected)
-                || TlsNode.MISSING_PART.matcher(all).find()) {
+                || NativeExecutable.MISSING_PART.matcher(all).find()) {
             System.out.println(line + " printed:\n" + all); // the report has only the beginning
             failures.add("%s: expected %d and \"%s\", got %d: %.600s"
                     .formatted(line, exitCode, expected, run.exitCode(), run.errors() + run.text()));

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cli.offline.BucketPolicy;
 import dev.paxoskv.node.cli.offline.FakeBucket;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.cluster.TlsNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,9 +34,9 @@ class DocumentedPolicyIT {
         String json = Files.readString(PAGE).split("```json", 2)[1].split("```", 2)[0];
         BucketPolicy policy = new BucketPolicy(json.replace("BUCKET", "backups"));
         try (FakeBucket bucket = new FakeBucket();
-                TlsNode node = new TlsNode(directory, "n1")) {
+                Member node = TestCluster.startTlsNode(directory, "n1")) {
             bucket.enforce(policy);
-            CommandTour tour = new CommandTour(directory, node.url());
+            CommandTour tour = new CommandTour(directory, node.http().url());
             archive(tour, bucket, policy);
             snapshots(tour, bucket);
 

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.paxoskv.node.cli.offline.FakeBucket;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.Commands;
+import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.PackagedProgram;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.cluster.TlsNode;
 import dev.paxoskv.node.kubernetes.Examples;
 import dev.paxoskv.node.service.auth.TestIssuer;
 import dev.paxoskv.node.tls.TestCertificates;
@@ -43,13 +43,13 @@ class EveryCommandIT {
     void allCommandsWork() throws IOException {
         CommandTour tour;
         try (TestIssuer issuer = new TestIssuer(true);
-                TlsNode node = new TlsNode(
+                Member node = TestCluster.startTlsNode(
                         directory,
                         "n1",
                         "--oidc-issuer-url=" + issuer.url(),
                         "--oidc-ca-file=" + TestCertificates.NODE.authority(),
                         "--oidc-client-id=" + TestIssuer.AUDIENCE)) {
-            tour = new CommandTour(directory, node.url());
+            tour = new CommandTour(directory, node.http().url());
             tour.readAllHelp();
             tour.run("once snapshot keygen ~/keys\nsnapshot keygen ~/keys --rotate");
             try (NodeProcess _ = startArchiver(tour)) {
@@ -64,13 +64,13 @@ class EveryCommandIT {
             tools(tour, node);
             members(tour, node);
             users(tour, issuer);
-            tour.report(node.missingParts());
+            tour.report(node.process().missingParts());
         }
         offline(tour);
         etcd(tour);
 
         assertThat(String.join("\n", tour.failures())).isEmpty();
-        // TlsNode runs the first. The second has fixed ports, so SecureClusterIT runs it in a network of its own.
+        // The test runs the first. The second has fixed ports, so SecureClusterIT runs it in a network of its own.
         // The others need a real etcd, so FollowIT and CutoverIT run them.
         assertThat(tour.unvisited())
                 .as("commands that this test lacks")
@@ -203,10 +203,10 @@ class EveryCommandIT {
     }
 
     private void compare(CommandTour tour) {
-        try (TlsNode empty = new TlsNode(directory, "empty")) {
+        try (Member empty = TestCluster.startTlsNode(directory, "empty")) {
             String line = "compare --source %s --source-cacert %s --source-cert %s --source-key %s"
                     .formatted(
-                            empty.etcdUrl(),
+                            empty.grpc().url(),
                             TestCertificates.NODE.authority(),
                             TestCertificates.NODE.certificate(),
                             TestCertificates.NODE.key());
@@ -215,13 +215,13 @@ class EveryCommandIT {
         }
     }
 
-    private static void tools(CommandTour tour, TlsNode node) {
+    private static void tools(CommandTour tour, Member node) {
         String bench = "bench --clients 2 --keys 10 --warmup 0 --operations 10 --endpoints ";
-        tour.run(bench + node.etcdUrl());
-        tour.read(bench + node.etcdUrl() + " --workload watch --watchers 2");
-        tour.read(bench + node.etcdUrl() + " --workload lease");
-        tour.read(bench + node.etcdUrl() + " --target etcd-json");
-        tour.read(bench + node.url() + " --target rest");
+        tour.run(bench + node.grpc().url());
+        tour.read(bench + node.grpc().url() + " --workload watch --watchers 2");
+        tour.read(bench + node.grpc().url() + " --workload lease");
+        tour.read(bench + node.grpc().url() + " --target etcd-json");
+        tour.read(bench + node.http().url() + " --target rest");
         tour.run("""
                 version
                 help get => --prefix
@@ -239,9 +239,10 @@ class EveryCommandIT {
         tour.check("shell", CommandLineRun.withInput(script, tour.words("shell").toArray(String[]::new)), 0, "Zürich");
     }
 
-    private void members(CommandTour tour, TlsNode first) {
-        try (TlsNode second = new TlsNode(directory, "n2", "--join", "--seeds=" + first.peer())) {
-            String added = tour.read("member add " + second.url() + " -o json");
+    private void members(CommandTour tour, Member first) {
+        try (Member second = TestCluster.startTlsNode(
+                directory, "n2", "--join", "--seeds=" + first.ports().peerAddress())) {
+            String added = tour.read("member add " + second.http().url() + " -o json");
             tour.run("""
                     member add %s => n2
                     member promote n2 => n2
@@ -260,10 +261,10 @@ class EveryCommandIT {
                     member switchover --zone west => n1
                     member remove %s
                     """.formatted(
-                            second.url(),
+                            second.http().url(),
                             second.ports().grpc(),
                             CommandTour.json(added).path("member_id").asText()));
-            tour.report(second.missingParts());
+            tour.report(second.process().missingParts());
         }
     }
 
@@ -333,8 +334,8 @@ class EveryCommandIT {
         List<String> values = new ArrayList<>();
         for (String run : List.of("first", "second")) {
             Path home = Files.createDirectory(directory.resolve(run));
-            try (TlsNode node = new TlsNode(home, "n1")) {
-                CommandTour tour = new CommandTour(home, node.url());
+            try (Member node = TestCluster.startTlsNode(home, "n1")) {
+                CommandTour tour = new CommandTour(home, node.http().url());
                 values.add(tour.read("lease grant 1h"));
                 tour.read("snapshot keygen ~/keys");
                 values.add(Files.readAllLines(home.resolve("keys")).getLast());
@@ -343,8 +344,7 @@ class EveryCommandIT {
                         CommandTour.json(tour.read("snapshot restore ~/saved --data-dir ~/r -o json " + NEW_NODE));
                 values.add(restored.path("cluster_id").asText());
                 values.add(restored.path("member_id").asText());
-                var status = CommandTour.json(
-                        node.get(node.url() + "/api/v1/admin/status").body());
+                var status = node.http().ask("/api/v1/admin/status");
                 values.add(status.path("member_id").asText());
                 assertThat(tour.failures()).isEmpty();
             }

@@ -49,13 +49,12 @@ class ExactlyOnceIT {
     @Test
     void eachWriteHappensOnceWhileMembersAreKilledAndResponsesAreLost() throws Exception {
         Application.assumeTools();
-        try (TestCluster cluster = new TestCluster(3, directory);
+        try (TestCluster cluster = TestCluster.in(directory)
+                        .with("PAXOSKV_COMPACTION_RETENTION", "0s")
+                        .with("PAXOSKV_STORAGE_TAIL_ENTRIES", "10")
+                        .with("PAXOSKV_STORAGE_CHECKPOINT_INTERVAL", "1s")
+                        .build(3);
                 Writers writers = new Writers(cluster.members(), directory)) {
-            cluster.members()
-                    .forEach(member -> member.process()
-                            .with("PAXOSKV_COMPACTION_RETENTION", "0s")
-                            .with("PAXOSKV_STORAGE_TAIL_ENTRIES", "10")
-                            .with("PAXOSKV_STORAGE_CHECKPOINT_INTERVAL", "1s"));
             assertCommandsOutlastALostResponse(cluster.start().awaitLeader());
             for (int round = 0; round < KILLS; round++) {
                 int leader = cluster.awaitLeader().index();
@@ -171,8 +170,8 @@ class ExactlyOnceIT {
     void anOlderAndAMixedClusterRefuseTheOptionAndKeepServing() throws Exception {
         Optional<Path> release = PreviousBuild.FIFTH.launcher();
         assumeTrue(release.isPresent(), "skipped: needs the git history");
-        try (TestCluster cluster = new TestCluster(3, directory)) {
-            cluster.members().forEach(member -> member.process().launchedBy(release.get()));
+        try (TestCluster cluster =
+                TestCluster.in(directory).launchedBy(release.get()).build(3)) {
             assertRefusesAndServes(cluster.start().member(0));
 
             upgrade(cluster, cluster.members().subList(0, 2));

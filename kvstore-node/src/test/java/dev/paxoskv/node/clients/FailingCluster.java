@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,28 +43,19 @@ final class FailingCluster implements AutoCloseable {
     FailingCluster(Path directory) throws IOException {
         this.directory = directory;
         keys = Files.writeString(directory.resolve("keys.json"), issuer.keys().encode());
-        NodePorts free = NodePorts.free(1).getFirst();
-        cluster = create(
-                IntStream.range(0, SIZE)
-                        .mapToObj(index ->
-                                new NodePorts("127.0.0." + (11 + index), free.peer(), free.http(), free.grpc()))
-                        .toList(),
-                directory);
+        cluster = create(NodePorts.atOwnHosts(SIZE), directory);
         relay = new PeerRelay(cluster.members());
         witness = connect(cluster.members().getLast());
     }
 
     private TestCluster create(List<NodePorts> ports, Path home) {
-        TestCluster created = new TestCluster(ports, home);
-        for (Member member : created.members()) {
-            member.process()
-                    .with("PAXOSKV_OIDC_ISSUER_URL", ISSUER)
-                    .with("PAXOSKV_OIDC_CLIENT_ID", TestIssuer.AUDIENCE)
-                    .with("PAXOSKV_OIDC_KEYS", keys.toString());
-            Optional.ofNullable(System.getProperty("clients.server"))
-                    .ifPresent(executable -> member.process().with(NativeExecutable.VARIABLE, executable));
-        }
-        return created;
+        TestCluster.Builder nodes = TestCluster.in(home)
+                .with("PAXOSKV_OIDC_ISSUER_URL", ISSUER)
+                .with("PAXOSKV_OIDC_CLIENT_ID", TestIssuer.AUDIENCE)
+                .with("PAXOSKV_OIDC_KEYS", keys.toString());
+        Optional.ofNullable(System.getProperty("clients.server"))
+                .ifPresent(executable -> nodes.with(NativeExecutable.VARIABLE, executable));
+        return nodes.build(ports);
     }
 
     /** Starts the cluster, or ends all its faults but a removal. Waits until all members serve. */

@@ -73,15 +73,8 @@ class JavaClientIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        cluster = new TestCluster(1, directory);
-        cluster.member(0)
-                .process()
-                .with(
-                        "PAXOSKV_TLS_CERT_FILE",
-                        TestCertificates.NODE.certificate().toString())
-                .with("PAXOSKV_TLS_KEY_FILE", TestCertificates.NODE.key().toString())
-                .with("PAXOSKV_TLS_CA_FILE", TestCertificates.NODE.authority().toString())
-                .start();
+        cluster = TestCluster.in(directory).tls(true).build(1);
+        cluster.member(0).process().start();
         kv = trusting()
                 .clientCertificate(TestCertificates.ROOT.certificate(), TestCertificates.ROOT.key())
                 .build();
@@ -95,8 +88,7 @@ class JavaClientIT {
     }
 
     private static ClientBuilder builder() {
-        return PaxosKvClient.builder(
-                        "https://127.0.0.1:" + cluster.member(0).ports().http())
+        return PaxosKvClient.builder(cluster.member(0).http().url())
                 .timeout(PATIENCE)
                 .retryFor(PATIENCE);
     }
@@ -255,7 +247,7 @@ class JavaClientIT {
 
     @Test
     void aNodeExecutesOnlyTheRequestsForItsCluster() throws Exception {
-        URI node = URI.create("https://127.0.0.1:" + cluster.member(0).ports().http());
+        URI node = URI.create(cluster.member(0).http().url());
         var tls = TlsContexts.of(TlsContexts.trusting(Pem.certificates(TestCertificates.NODE.authority())), null);
         String header = "X-KV-Cluster-Id";
         try (RestClient rest =

@@ -35,10 +35,7 @@ class AotCacheIT {
                 .with("PAXOSKV_JAVA_OPTS", "-Xmx300m -XX:AOTMode=on")) {
             node.start();
             HttpNode http = new HttpNode(ports, HttpNode.TIMEOUT);
-            Await.until(() -> "the node is ready: " + node.output(), TestCluster.PATIENCE, () -> {
-                assertThat(node.isAlive()).as(node.output()).isTrue();
-                return http.isReady();
-            });
+            node.await("the node is ready", http::isReady);
             assertThat(http.nextToken()).isEqualTo(new Answer.Done<>(2L));
             node.terminate();
             assertThat(node.awaitEnd(TestCluster.PATIENCE)).isZero();

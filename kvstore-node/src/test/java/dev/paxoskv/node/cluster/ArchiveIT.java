@@ -167,7 +167,7 @@ class ArchiveIT {
                     "archive",
                     "restore",
                     LOCATION,
-                    "--data-dir=" + restored.files().data(0),
+                    "--data-dir=" + restored.data(0),
                     "--name=n1",
                     "--peer=" + ports.host() + ":" + ports.peer(),
                     "--http=" + ports.host() + ":" + ports.http(),

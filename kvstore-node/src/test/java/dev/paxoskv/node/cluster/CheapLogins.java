@@ -6,9 +6,8 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.AuthUserAddRequest;
 import dev.paxoskv.node.tls.TestCertificates;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 
@@ -26,17 +25,12 @@ public final class CheapLogins {
                 .setName(name)
                 .setHashedPassword(Base64.getEncoder().encodeToString(hash))
                 .build();
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(node.host(), node.grpc());
-        ManagedChannel channel =
-                (tls ? TestCertificates.ROOT.client().secure(builder) : builder.usePlaintext()).build();
-        try {
-            Await.until("the user " + name + " exists", TestCluster.PATIENCE, () -> isAdded(channel, request));
-        } finally {
-            channel.shutdownNow();
+        try (GrpcClient client = new GrpcClient(node, TestCluster.PATIENCE, tls)) {
+            Await.until("the user " + name + " exists", TestCluster.PATIENCE, () -> isAdded(client.channel(), request));
         }
     }
 
-    private static boolean isAdded(ManagedChannel channel, AuthUserAddRequest request) {
+    private static boolean isAdded(Channel channel, AuthUserAddRequest request) {
         try {
             var _ = AuthGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(TestCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)

@@ -30,7 +30,7 @@ class ClassesIT {
             limited.process().terminate();
             assertThat(limited.process().awaitEnd(TestCluster.PATIENCE)).isZero();
             limited.process().start();
-            cluster.awaitReady(limited);
+            limited.awaitReady();
             assertThat(run(limited, "class list")).contains("batch");
             HttpNode tenant = new HttpNode(limited.ports(), TestCluster.PATIENCE);
 

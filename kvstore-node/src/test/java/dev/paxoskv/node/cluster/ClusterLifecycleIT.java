@@ -2,9 +2,6 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -77,17 +74,17 @@ class ClusterLifecycleIT {
     }
 
     private static Program dump(int index) {
-        return Program.run(directory, "log", "dump", cluster.files().data(index).toString());
+        return Program.run(directory, "log", "dump", cluster.data(index).toString());
     }
 
     @Test
     void rejectsSecondProcessOnDataDirectory() {
         NodePorts other = NodePorts.free(1).getFirst();
-        Program second = single(other, cluster.files().data(0));
+        Program second = single(other, cluster.data(0));
 
         assertThat(second.output()).contains("in use by another process").doesNotContain("\tat ");
         assertThat(second.exitCode()).isEqualTo(1);
-        cluster.awaitReady(cluster.member(0));
+        cluster.member(0).awaitReady();
     }
 
     /** Runs a node as a cluster of one until it exits. */
@@ -97,13 +94,9 @@ class ClusterLifecycleIT {
     }
 
     private static Path clusterOfOne(NodePorts ports, Path data) {
-        try {
-            return Files.writeString(
-                    directory.resolve("single-" + System.nanoTime() + ".json"),
-                    "[" + ports.clusterLine(data.toString()) + "]");
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        return TestCluster.writeClusterFile(
+                directory.resolve("single-" + System.nanoTime() + ".json"),
+                List.of(ports.clusterLine(data.toString())));
     }
 
     @Test
@@ -135,7 +128,7 @@ class ClusterLifecycleIT {
         cluster.member(1).process().kill();
         cluster.member(THIRD).process().kill();
 
-        Program mixedUp = node(THIRD, cluster.files().data(1));
+        Program mixedUp = node(THIRD, cluster.data(1));
 
         // if a peer connects at this time, Netty may print its own stack trace
         assertThat(mixedUp.output()).contains("n2").doesNotContain("\tat dev.paxoskv.");
@@ -147,7 +140,7 @@ class ClusterLifecycleIT {
                 directory,
                 "node",
                 "--cluster",
-                cluster.files().clusterFile().toString(),
+                cluster.clusterFile().toString(),
                 "--index",
                 Integer.toString(index),
                 "--data",
@@ -163,7 +156,7 @@ class ClusterLifecycleIT {
                 List.of(
                         "node",
                         "--cluster",
-                        cluster.files().clusterFile().toString(),
+                        cluster.clusterFile().toString(),
                         "--index",
                         Integer.toString(THIRD),
                         "--data",

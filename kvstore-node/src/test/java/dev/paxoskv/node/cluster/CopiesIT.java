@@ -32,7 +32,7 @@ class CopiesIT {
                 awaitOut(copy, peer, ELSEWHERE);
 
                 move(peer, copy);
-                cluster.awaitReady(copy);
+                copy.awaitReady();
                 GrpcClient.answered(
                         () -> copy.grpc().stub().put(GrpcClient.putRequest("k", ByteString.copyFromUtf8("1"))));
                 original.process().start();
@@ -53,22 +53,15 @@ class CopiesIT {
 
     private Member copyOf(Member member, TestCluster cluster) throws IOException {
         Path data = Files.createDirectory(directory.resolve("copy"));
-        try (Stream<Path> files = Files.list(cluster.files().data(member.index()))) {
+        try (Stream<Path> files = Files.list(cluster.data(member.index()))) {
             for (Path file : files.toList()) {
                 Files.copy(file, data.resolve(file.getFileName()));
             }
         }
         NodePorts ports = NodePorts.free(1).getFirst();
         Path list = Files.writeString(directory.resolve("copy.json"), "[" + ports.clusterLine(data.toString()) + "]");
-        NodeProcess process = new NodeProcess(
-                List.of("node", "--cluster", list.toString(), "--index", "0", "--name", member.name()),
-                directory.resolve("copy.log"));
-        return new Member(
-                member.index(),
-                ports,
-                process,
-                new HttpNode(ports, HttpNode.TIMEOUT),
-                new GrpcClient(ports, GrpcClient.TIMEOUT));
+        List<String> arguments = List.of("node", "--cluster", list.toString(), "--index", "0", "--name", member.name());
+        return TestCluster.in(directory).node(member.name(), ports, arguments, directory.resolve("copy.log"));
     }
 
     private void move(Member through, Member to) {
@@ -81,10 +74,9 @@ class CopiesIT {
                                         "update",
                                         to.name(),
                                         "--peer",
-                                        to.ports().host() + ":" + to.ports().peer(),
+                                        to.ports().peerAddress(),
                                         "--endpoints",
-                                        "http://" + through.ports().host() + ":"
-                                                + through.ports().http())
+                                        through.http().url())
                                 .exitCode()
                         == 0);
     }

@@ -73,9 +73,7 @@ class CredentialLapseIT {
                 Files.writeString(directory.resolve("keys.json"), issuer.keys().encode());
         NodeProcess node = new NodeProcess(
                         List.of("node", "--data", directory.resolve("data").toString()), directory.resolve("log"))
-                .with("PAXOSKV_PEER_ADDR", ports.host() + ":" + ports.peer())
-                .with("PAXOSKV_HTTP_ADDR", ports.host() + ":" + ports.http())
-                .with("PAXOSKV_GRPC_ADDR", ports.host() + ":" + ports.grpc())
+                .with(ports.variables())
                 .with("PAXOSKV_TLS_CERT_FILE", own.certificate().toString())
                 .with("PAXOSKV_TLS_KEY_FILE", own.key().toString())
                 .with("PAXOSKV_TLS_CA_FILE", authority.certificate().toString())

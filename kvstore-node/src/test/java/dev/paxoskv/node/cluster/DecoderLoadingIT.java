@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.kubernetes.Examples;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -44,11 +43,7 @@ class DecoderLoadingIT {
             String body =
                     "{\"items\":[{\"value_base64\":\"" + Base64.getEncoder().encodeToString(object) + "\"}]}";
             var request = node.http().request("/api/v1/decode").POST(BodyPublishers.ofString(body));
-            assertThat(node.http()
-                            .client()
-                            .send(request.build(), BodyHandlers.ofString())
-                            .body())
-                    .contains("replicas: 3");
+            assertThat(node.http().send(request).body()).contains("replicas: 3");
             assertThat(classes).content().contains(SCHEMA);
         }
     }

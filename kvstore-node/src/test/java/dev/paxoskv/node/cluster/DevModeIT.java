@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -114,12 +113,8 @@ class DevModeIT {
                 "kvstore-node",
                 "-Dquick",
                 "-Ddebug=false");
-        builder.environment()
-                .putAll(Map.of(
-                        "JAVA_HOME", System.getProperty("java.home"),
-                        "PAXOSKV_PEER_ADDR", ports.host() + ":" + ports.peer(),
-                        "PAXOSKV_HTTP_ADDR", ports.host() + ":" + ports.http(),
-                        "PAXOSKV_GRPC_ADDR", ports.host() + ":" + ports.grpc()));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().putAll(ports.variables());
         return builder.directory(copy.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile())

@@ -52,12 +52,8 @@ class ExitCodeIT {
 
     @Test
     void theOnlyMemberRunsWithTheCertificateOfAnotherHost() throws IOException {
-        TestCertificates other = TestCertificates.OTHER_HOST;
-        try (NodeProcess node = node().with(
-                        "PAXOSKV_TLS_CERT_FILE", other.certificate().toString())
-                .with("PAXOSKV_TLS_KEY_FILE", other.key().toString())
-                .with("PAXOSKV_TLS_CA_FILE", other.authority().toString())
-                .start()) {
+        try (NodeProcess node =
+                node().with(TestCertificates.OTHER_HOST.variables()).start()) {
             Await.until(node::output, TestCluster.PATIENCE, () -> node.output().contains("ready to serve"));
             assertThat(node.output()).containsOnlyOnce("is not valid for " + NodePorts.HOST);
             node.terminate();

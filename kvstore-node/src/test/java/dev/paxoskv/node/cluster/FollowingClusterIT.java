@@ -24,7 +24,6 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +43,8 @@ class FollowingClusterIT {
     @Test
     void allMembersStayClosedUntilTheCutOverAndARestoredSnapshotIsLive() throws Exception {
         Path saved = directory.resolve("copy.snapshot");
-        try (TestCluster cluster = new TestCluster(1, directory.resolve("copy"));
-                Member second = joining(cluster.member(0))) {
+        try (TestCluster cluster = new TestCluster(1, directory.resolve("copy"))) {
+            Member second = cluster.newcomer(1, NodePorts.free(1).getFirst());
             assertThat(restore(cluster, EtcdSnapshots.in(directory), "--follow", "--bump-revision=1")
                             .errors())
                     .contains("omit --bump-revision");
@@ -64,7 +63,7 @@ class FollowingClusterIT {
                     () -> second.http().status().has("name"));
             assertThat(run(first, "member", "add", second.http().url()).exitCode())
                     .isZero();
-            cluster.awaitReady(second);
+            second.awaitReady();
             assertStandsBy(second);
             assertThat(run(second, "snapshot", "save", saved.toString()).exitCode())
                     .isZero();
@@ -135,39 +134,10 @@ class FollowingClusterIT {
         assertThat(waiting.get().getHeader().getRevision()).isEqualTo(15);
     }
 
-    private Member joining(Member seed) {
-        NodePorts ports = NodePorts.free(1).getFirst();
-        List<String> words = new ArrayList<>(List.of(
-                "node",
-                "--join",
-                "--name=n2",
-                "--data=" + directory.resolve("n2"),
-                "--seeds=" + seed.ports().host() + ":" + seed.ports().peer()));
-        words.addAll(addresses(ports));
-        return new Member(
-                1,
-                ports,
-                new NodeProcess(words, directory.resolve("n2.log")),
-                new HttpNode(ports, HttpNode.TIMEOUT),
-                new GrpcClient(ports, GrpcClient.TIMEOUT));
-    }
-
-    private static List<String> addresses(NodePorts ports) {
-        String host = ports.host() + ":";
-        return List.of(
-                "--peer-addr=" + host + ports.peer(),
-                "--http-addr=" + host + ports.http(),
-                "--grpc-addr=" + host + ports.grpc());
-    }
-
     private static CommandLineRun restore(TestCluster cluster, Path snapshot, String... options) {
-        List<String> words = new ArrayList<>(List.of(
-                "snapshot",
-                "restore",
-                snapshot.toString(),
-                "--name=n1",
-                "--data-dir=" + cluster.files().data(0)));
-        words.addAll(addresses(cluster.member(0).ports()));
+        List<String> words = new ArrayList<>(
+                List.of("snapshot", "restore", snapshot.toString(), "--name=n1", "--data-dir=" + cluster.data(0)));
+        words.addAll(cluster.member(0).ports().flags());
         words.addAll(List.of(options));
         return CommandLineRun.of(words.toArray(String[]::new));
     }
@@ -178,11 +148,8 @@ class FollowingClusterIT {
         return CommandLineRun.of(words.toArray(String[]::new));
     }
 
-    private static int probe(Member member, String target) throws Exception {
-        return member.http()
-                .client()
-                .send(member.http().request(target).build(), BodyHandlers.discarding())
-                .statusCode();
+    private static int probe(Member member, String target) {
+        return member.http().send(member.http().request(target)).statusCode();
     }
 
     private static FollowGrpc.FollowBlockingStub follow(Member member) {

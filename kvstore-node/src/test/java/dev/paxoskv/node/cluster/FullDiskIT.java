@@ -40,8 +40,9 @@ class FullDiskIT {
 
     @BeforeEach
     void create(@TempDir Path directory) {
-        cluster = new TestCluster(3, directory);
-        cluster.members().forEach(member -> member.process().with("PAXOSKV_STORAGE_SEGMENT_BYTES", "4194304"));
+        cluster = TestCluster.in(directory)
+                .with("PAXOSKV_STORAGE_SEGMENT_BYTES", "4194304")
+                .build(3);
     }
 
     @AfterEach
@@ -51,7 +52,7 @@ class FullDiskIT {
     }
 
     private void limit(Member member, int megabytes) {
-        volumes.add(SmallFileSystem.mount(cluster.files().data(member.index()), megabytes));
+        volumes.add(SmallFileSystem.mount(cluster.data(member.index()), megabytes));
     }
 
     /** Writes a value. Returns false if there was no space. */
@@ -159,7 +160,7 @@ class FullDiskIT {
         assertThat(count(other)).isEqualTo(keys.size());
 
         volumes.getFirst().resize(16 * SMALL_MEGABYTES);
-        cluster.awaitReady(small);
+        small.awaitReady();
         cluster.awaitLevel();
         assertThat(count(small)).isEqualTo(keys.size());
     }

@@ -7,6 +7,7 @@ import dev.paxoskv.etcd.PutRequest;
 import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.etcd.RangeResponse;
 import dev.paxoskv.node.cluster.Answer.Done;
+import dev.paxoskv.node.tls.TestCertificates;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A client of one node over etcd's KV service. Thread-safe. */
@@ -40,15 +40,23 @@ public final class GrpcClient implements AutoCloseable {
 
     private final ManagedChannel channel;
     private final Duration timeout;
+    private final String url;
 
     public GrpcClient(NodePorts ports, Duration timeout) {
-        this(ports, timeout, NettyChannelBuilder::usePlaintext);
+        this(ports, timeout, false);
     }
 
-    public GrpcClient(NodePorts ports, Duration timeout, UnaryOperator<NettyChannelBuilder> security) {
+    /** With TLS, the client has the certificate of root. */
+    GrpcClient(NodePorts ports, Duration timeout, boolean tls) {
         this.timeout = timeout;
-        channel = security.apply(NettyChannelBuilder.forAddress(ports.host(), ports.grpc()))
-                .build();
+        url = (tls ? "https://" : "http://") + ports.grpcAddress();
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(ports.host(), ports.grpc());
+        channel = (tls ? TestCertificates.ROOT.client().secure(builder) : builder.usePlaintext()).build();
+    }
+
+    /** The URL for clients of etcd. */
+    public String url() {
+        return url;
     }
 
     /** Returns a stub for one call. Its deadline starts now. */

@@ -168,23 +168,16 @@ class GrpcOverHttpsIT {
     private NodeProcess node() {
         return new NodeProcess(
                         List.of("node", "--data", directory.resolve("data").toString()), directory.resolve("log"))
-                .with("PAXOSKV_PEER_ADDR", ports.host() + ":" + ports.peer())
-                .with("PAXOSKV_HTTP_ADDR", ports.host() + ":" + ports.http())
-                .with("PAXOSKV_GRPC_ADDR", ports.host() + ":" + ports.grpc())
-                .with(
-                        "PAXOSKV_TLS_CERT_FILE",
-                        TestCertificates.NODE.certificate().toString())
-                .with("PAXOSKV_TLS_KEY_FILE", TestCertificates.NODE.key().toString())
-                .with("PAXOSKV_TLS_CA_FILE", TestCertificates.NODE.authority().toString());
+                .with(ports.variables())
+                .with(TestCertificates.NODE.variables());
     }
 
     private void start(NodeProcess node) {
-        node.start();
-        Await.until(() -> "the HTTP port accepts a write: " + node.output(), TestCluster.PATIENCE, () -> {
-            assertThat(node.isAlive()).as(node::output).isTrue();
-            return call(TestCertificates.ROOT.client().secure(to(ports.http())), GrpcOverHttpsIT::put)
-                    != Code.UNAVAILABLE;
-        });
+        ClientTls root = TestCertificates.ROOT.client();
+        node.start()
+                .await(
+                        "the HTTP port accepts a write",
+                        () -> call(root.secure(to(ports.http())), GrpcOverHttpsIT::put) != Code.UNAVAILABLE);
     }
 
     private NettyChannelBuilder to(int port) {

@@ -105,7 +105,7 @@ class GuaranteesIT {
             awaitWrite.run();
             run("member", "remove", replaced.name(), endpoint(), TIMEOUT);
             awaitWrite.run();
-            Files.move(cluster.files().data(2), directory.resolve("lost"));
+            Files.move(cluster.data(2), directory.resolve("lost"));
             replaced.process().start();
             Await.until(
                     replaced.process()::output,
@@ -118,7 +118,7 @@ class GuaranteesIT {
         }
         writer.join();
 
-        cluster.awaitReady(replaced);
+        replaced.awaitReady();
         try (GrpcClient client = new GrpcClient(replaced.ports(), GrpcClient.TIMEOUT)) {
             assertThat(client.count("online/")).isEqualTo(acknowledged.get());
         }
@@ -173,7 +173,7 @@ class GuaranteesIT {
                     archive,
                     key,
                     "--to=" + good,
-                    "--data-dir=" + restored.files().data(0),
+                    "--data-dir=" + restored.data(0),
                     "--name=n1",
                     "--peer=" + ports.host() + ":" + ports.peer(),
                     "--http=" + ports.host() + ":" + ports.http(),

@@ -33,14 +33,11 @@ class HostFaultsIT {
     void onlyAnAdministratorWhoAsksForItRescuesTheDataAndTheNodeStillStops() throws IOException {
         Path data = directory.resolve("data");
         String pipe = directory.resolve("pipe").toString();
-        Path cluster =
-                Files.writeString(directory.resolve("cluster.json"), "[" + ports.clusterLine(data.toString()) + "]");
-        try (NodeProcess node = new NodeProcess(
-                        List.of("node", "--cluster", cluster.toString(), "--index", "0"), directory.resolve("log"))
-                .wrappedBy(List.of(
-                        "sh", "-c", "ulimit -n " + OPEN_FILES + " && mkfifo \"$0\" && exec \"$@\" 1<>\"$0\"", pipe))
-                .start()) {
-            Await.until(node::output, TestCluster.PATIENCE, http::isReady);
+        List<String> wrapper =
+                List.of("sh", "-c", "ulimit -n " + OPEN_FILES + " && mkfifo \"$0\" && exec \"$@\" 1<>\"$0\"", pipe);
+        try (TestCluster cluster = TestCluster.in(directory).data(_ -> data).build(List.of(ports))) {
+            NodeProcess node = cluster.member(0).process().wrappedBy(wrapper);
+            cluster.start();
             assertThat(http.put("key", new byte[100_000]).statusCode()).isEqualTo(201);
             assertClientsLeaveDescriptors(node);
             enableLogins();

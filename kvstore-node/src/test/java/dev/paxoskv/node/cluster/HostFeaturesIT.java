@@ -129,41 +129,35 @@ class HostFeaturesIT {
 
     /** Uses a node on both client ports, and returns the features that its status and its log name. */
     private static Set<String> lossesWith(Path directory, List<String> restrictions) throws IOException {
-        NodePorts ports = NodePorts.free(1).getFirst();
-        HttpNode http = new HttpNode(ports, TestCluster.PATIENCE);
         Path data = Files.createDirectory(directory.resolve("data"));
-        Path cluster =
-                Files.writeString(directory.resolve("cluster.json"), "[" + ports.clusterLine(data + "/node") + "]");
         List<String> wrapper = new ArrayList<>(RESTRICT);
         restrictions.forEach(each -> wrapper.add(each.replace(DATA, data.toString())));
         wrapper.add("--");
-        try (NodeProcess node = new NodeProcess(
-                        List.of("node", "--cluster", cluster.toString(), "--index", "0"), directory.resolve("log"))
-                .wrappedBy(wrapper)
-                .start()) {
-            Await.until(node::output, TestCluster.PATIENCE, () -> !node.isAlive() || http.isReady());
-            assertThat(node.isAlive()).as(node.output()).isTrue();
-            assertServes(ports, http);
+        try (TestCluster cluster = TestCluster.in(directory)
+                .clientTimeout(TestCluster.PATIENCE)
+                .data(_ -> data.resolve("node"))
+                .each(member -> member.process().wrappedBy(wrapper))
+                .build(1)) {
+            Member node = cluster.start().member(0);
+            assertServes(node.http(), node.grpc());
             if (!featuresOf(restrictions).contains("tcp_keepalive")) {
-                assertKeepalive(ports.http());
-                assertKeepalive(ports.grpc());
+                assertKeepalive(node.ports().http());
+                assertKeepalive(node.ports().grpc());
             }
-            return reported(http, node);
+            return reported(node.http(), node.process());
         }
     }
 
     /** A large answer uses the limit for unsent bytes, and the metrics read files of /proc. */
-    private static void assertServes(NodePorts ports, HttpNode http) {
+    private static void assertServes(HttpNode http, GrpcClient grpc) {
         for (int i = 0; i < 3; i++) {
             assertThat(http.put("key" + i, new byte[1 << 20]).statusCode()).isEqualTo(201);
         }
-        try (GrpcClient grpc = new GrpcClient(ports, TestCluster.PATIENCE)) {
-            RangeRequest all = RangeRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("key"))
-                    .setRangeEnd(ByteString.copyFromUtf8("kez"))
-                    .build();
-            assertThat(grpc.stub().range(all).getKvsList()).hasSize(3);
-        }
+        RangeRequest all = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("key"))
+                .setRangeEnd(ByteString.copyFromUtf8("kez"))
+                .build();
+        assertThat(grpc.stub().range(all).getKvsList()).hasSize(3);
         assertThat(http.text("/metrics")).isPresent();
         assertThat(http.text("/q/metrics")).isPresent();
     }

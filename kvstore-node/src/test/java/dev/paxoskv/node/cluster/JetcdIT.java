@@ -99,7 +99,7 @@ class JetcdIT {
                     member.process().kill();
                     awaitProgress();
                     member.process().start();
-                    cluster.awaitReady(member);
+                    member.awaitReady();
                 }
             } finally {
                 stopping = true;

@@ -10,7 +10,6 @@ import dev.paxoskv.node.cli.client.OutputJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,8 +38,8 @@ class KubernetesUndoIT {
                 NodeProcess archiver = archiver(cluster.member(0), archive);
                 KubeApiServer server = new KubeApiServer(cluster.member(0).ports(), directory.resolve("kube"))) {
             server.awaitReady();
-            await(
-                    archiver,
+            archiver.await(
+                    "the archiver keeps up",
                     () -> CommandLineRun.of("archive", "status", archive).exitCode() == 0);
             createObjects(server);
             List<JsonNode> before = withoutVersions(server.send("GET", MAPS, ""));
@@ -51,7 +50,9 @@ class KubernetesUndoIT {
             assertThat(emptied.path("items")).isEmpty();
             String now = emptied.at("/metadata/resourceVersion").asText();
             assertThat(paxoskv("compact", now).exitCode()).isZero();
-            await(archiver, () -> log(archive, "/registry/configmaps/").contains("written-later"));
+            archiver.await(
+                    "the archiver keeps up",
+                    () -> log(archive, "/registry/configmaps/").contains("written-later"));
 
             String good = revisionBeforeTheFirstDelete(archive);
             assertThat(paxoskv("revert", "--prefix", PREFIX, "--to", good, "--yes")
@@ -104,13 +105,6 @@ class KubernetesUndoIT {
     private static List<JsonNode> withoutVersions(JsonNode list) {
         list.path("items").forEach(item -> item.withObject("/metadata").remove("resourceVersion"));
         return list.path("items").valueStream().toList();
-    }
-
-    private static void await(NodeProcess archiver, BooleanSupplier archived) {
-        Await.until(() -> "the archiver keeps up:\n" + archiver.output(), TestCluster.PATIENCE, () -> {
-            assertThat(archiver.isAlive()).as(archiver.output()).isTrue();
-            return archived.getAsBoolean();
-        });
     }
 
     private static String log(String archive, String prefix) {

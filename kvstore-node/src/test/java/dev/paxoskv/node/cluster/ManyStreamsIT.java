@@ -19,12 +19,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,13 +37,11 @@ class ManyStreamsIT {
 
     @Test
     void aConnectionHasTenThousandWatchStreamsAndCancelsThemAtOnce(@TempDir Path directory) throws Exception {
-        NodePorts ports = NodePorts.free(1).getFirst();
-        Path cluster = Files.writeString(
-                directory.resolve("cluster.json"),
-                "[" + ports.clusterLine(directory.resolve("data").toString()) + "]");
-        try (NodeProcess node = new NodeProcess(
-                        List.of("node", "--cluster", cluster.toString(), "--index", "0"), directory.resolve("log"))
-                .start()) {
+        try (TestCluster cluster =
+                TestCluster.in(directory).clientTimeout(TestCluster.PATIENCE).build(1)) {
+            Member node = cluster.member(0);
+            node.process().start();
+            NodePorts ports = node.ports();
             for (int port : List.of(ports.http(), ports.grpc())) {
                 ManagedChannel channel = NettyChannelBuilder.forAddress(ports.host(), port)
                         .usePlaintext()
@@ -61,17 +53,17 @@ class ManyStreamsIT {
                     channel.shutdownNow();
                 }
             }
-            eventsThatAreNotReadCount(ports);
-            assertThat(node.output()).doesNotContain("\tat ");
+            eventsThatAreNotReadCount(ports, node.http());
+            assertThat(node.process().output()).doesNotContain("\tat ");
         }
     }
 
-    private static void eventsThatAreNotReadCount(NodePorts ports) throws Exception {
+    private static void eventsThatAreNotReadCount(NodePorts ports, HttpNode http) throws Exception {
         ManagedChannel channel = NettyChannelBuilder.forAddress(ports.host(), ports.http())
                 .usePlaintext()
                 .flowControlWindow(1000)
                 .build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
+        try {
             for (int i = 0; i < 200; i++) {
                 ClientCalls.blockingBidiStreamingCall(channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT)
                         .write(WatchRequest.newBuilder()
@@ -79,33 +71,20 @@ class ManyStreamsIT {
                                         WatchCreateRequest.newBuilder().setKey(KEY))
                                 .build());
             }
-            awaitGauge(http, ports, "paxoskv_watchers ", value -> value == 200);
-            http.send(
-                    request(ports, "/api/v1/kv/a")
-                            .PUT(BodyPublishers.ofByteArray(new byte[20_000]))
-                            .build(),
-                    BodyHandlers.discarding());
+            awaitGauge(http, "paxoskv_watchers ", value -> value == 200);
+            http.put("a", new byte[20_000]);
             awaitGauge(
-                    http,
-                    ports,
-                    "paxoskv_budget_used{budget=\"unread_bytes\",port=\"http\"",
-                    value -> value > 100 * 20_000);
+                    http, "paxoskv_budget_used{budget=\"unread_bytes\",port=\"http\"", value -> value > 100 * 20_000);
         } finally {
             channel.shutdownNow();
         }
     }
 
-    private static HttpRequest.Builder request(NodePorts ports, String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + ports.host() + ":" + ports.http() + path))
-                .version(HttpClient.Version.HTTP_1_1);
-    }
-
-    private static void awaitGauge(HttpClient http, NodePorts ports, String name, DoublePredicate expected) {
+    private static void awaitGauge(HttpNode http, String name, DoublePredicate expected) {
         Await.until(
                 name,
                 TestCluster.PATIENCE,
-                () -> http.sendAsync(request(ports, "/q/metrics").build(), BodyHandlers.ofString())
-                        .join()
+                () -> http.send(http.request("/q/metrics"))
                         .body()
                         .lines()
                         .anyMatch(line -> line.startsWith(name)

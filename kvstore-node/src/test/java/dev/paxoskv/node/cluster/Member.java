@@ -1,21 +1,16 @@
 package dev.paxoskv.node.cluster;
 
-import java.util.List;
-
-/** One node of a cluster under test: its process and its clients. */
-public record Member(int index, NodePorts ports, NodeProcess process, HttpNode http, GrpcClient grpc)
+/**
+ * One node under test: its process and its clients. {@link TestCluster.Builder} creates it.
+ *
+ * @param index its place in a {@link TestCluster}; 0 outside of one
+ */
+public record Member(int index, String name, NodePorts ports, NodeProcess process, HttpNode http, GrpcClient grpc)
         implements AutoCloseable {
 
-    static Member of(int index, NodePorts ports, TestCluster.Files files) {
-        NodeProcess process = new NodeProcess(
-                List.of("node", "--cluster", files.clusterFile().toString(), "--index", Integer.toString(index)),
-                files.log(index));
-        return new Member(
-                index,
-                ports,
-                process,
-                new HttpNode(ports, HttpNode.TIMEOUT),
-                new GrpcClient(ports, GrpcClient.TIMEOUT));
+    /** Waits until the node serves linearizable requests. */
+    public void awaitReady() {
+        process.await(name + " is ready", http::isReady);
     }
 
     public boolean isLeader() {
@@ -31,10 +26,6 @@ public record Member(int index, NodePorts ports, NodeProcess process, HttpNode h
         long applied =
                 status.path("applied_index").asLong(status.path("applied_slot").asLong(-2));
         return chosen == applied ? chosen : -1;
-    }
-
-    public String name() {
-        return "n" + (index + 1);
     }
 
     public long revision() {

@@ -84,8 +84,7 @@ final class Move implements AutoCloseable {
 
     /** Waits for a condition that needs this process. Checks are rare, because most of them start a program. */
     static void await(NodeProcess process, String what, BooleanSupplier condition) {
-        Await.until(() -> what + ":\n" + process.output(), TestCluster.PATIENCE, () -> {
-            assertThat(process.isAlive()).as(process::output).isTrue();
+        process.await(what, () -> {
             boolean holds = condition.getAsBoolean();
             if (!holds) {
                 Await.pause(Duration.ofMillis(300).toNanos());

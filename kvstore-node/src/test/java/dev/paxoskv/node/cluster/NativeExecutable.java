@@ -3,11 +3,17 @@ package dev.paxoskv.node.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The switch that lets tests run the native executable in place of the JVM build. */
 public final class NativeExecutable {
     /** The absolute path of the executable. {@code deploy/local/paxoskv} reads it too. Empty selects the JVM build. */
     public static final String VARIABLE = "NATIVE_PAXOSKV";
+
+    /** What a native executable prints if its build has left something out. Libraries may only log it. */
+    public static final Pattern MISSING_PART = Pattern.compile(
+            "Missing\\w+(RegistrationError|Exception)|UnsupportedFeature"
+                    + "|ClassNotFound|NoClassDefFound|NoSuch(Method|Field)|UnsatisfiedLink|InvalidDefinition|NullPointer");
 
     private static final String PATH = System.getenv().getOrDefault(VARIABLE, "");
 

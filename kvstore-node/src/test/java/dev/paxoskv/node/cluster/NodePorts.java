@@ -5,7 +5,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /**
  * The address and the ports of one node. Free loopback ports are below the range for outgoing connections, so no connection
@@ -25,6 +27,14 @@ public record NodePorts(String host, int peer, int http, int grpc) {
             ports.add(new NodePorts(HOST, free.get(3 * i), free.get(3 * i + 1), free.get(3 * i + 2)));
         }
         return ports;
+    }
+
+    /** The same free ports at 127.0.0.11, 127.0.0.12 and so on, which Linux has without any setup. */
+    public static List<NodePorts> atOwnHosts(int nodes) {
+        NodePorts free = free(1).getFirst();
+        return IntStream.range(0, nodes)
+                .mapToObj(index -> new NodePorts("127.0.0." + (11 + index), free.peer, free.http, free.grpc))
+                .toList();
     }
 
     private static List<Integer> freePorts(int count) {
@@ -59,9 +69,34 @@ public record NodePorts(String host, int peer, int http, int grpc) {
         return new NodePorts(host, peer, http, http);
     }
 
+    public String peerAddress() {
+        return host + ":" + peer;
+    }
+
+    public String httpAddress() {
+        return host + ":" + http;
+    }
+
+    public String grpcAddress() {
+        return host + ":" + grpc;
+    }
+
+    /** The addresses as flags of {@code node}, {@code recover} and the commands that restore. */
+    public List<String> flags() {
+        return List.of("--peer-addr=" + peerAddress(), "--http-addr=" + httpAddress(), "--grpc-addr=" + grpcAddress());
+    }
+
+    /** The addresses as environment variables of a node. */
+    Map<String, String> variables() {
+        return Map.of(
+                "PAXOSKV_PEER_ADDR", peerAddress(),
+                "PAXOSKV_HTTP_ADDR", httpAddress(),
+                "PAXOSKV_GRPC_ADDR", grpcAddress());
+    }
+
     /** This node's line in a cluster file. */
     public String clusterLine(String data) {
-        return "{\"data\": \"" + data + "\", \"rpc\": \"" + host + ":" + peer + "\", \"store\": \"" + host + ":" + http
-                + "\", \"grpc\": \"" + host + ":" + grpc + "\"}";
+        return "{\"data\": \"%s\", \"rpc\": \"%s\", \"store\": \"%s\", \"grpc\": \"%s\"}"
+                .formatted(data, peerAddress(), httpAddress(), grpcAddress());
     }
 }

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeProcess implements AutoCloseable {
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
     private static final Duration DEATH_LIMIT = Duration.ofSeconds(30);
+    private static final int REPORTED_CHARACTERS = 20_000;
 
     /** Without the second compiler, a short-lived node needs half of the CPU time. */
     private static final String JAVA_OPTIONS = "-Xmx512m -ea:dev.paxoskv... -XX:TieredStopAtLevel=1";
@@ -64,6 +67,12 @@ public final class NodeProcess implements AutoCloseable {
     /** Sets this environment variable from the next start on. */
     public NodeProcess with(String variable, String value) {
         environment.put(variable, value);
+        return this;
+    }
+
+    /** Sets these environment variables from the next start on. */
+    public NodeProcess with(Map<String, String> variables) {
+        environment.putAll(variables);
         return this;
     }
 
@@ -139,6 +148,27 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
+    /** Waits for a condition that needs this process. Fails at once if the process has ended. */
+    public void await(String what, BooleanSupplier condition) {
+        await(() -> what, condition);
+    }
+
+    /** The same, but creates the description only when it is needed. */
+    public void await(Supplier<String> what, BooleanSupplier condition) {
+        Await.until(() -> what.get() + report(), TestCluster.PATIENCE, () -> {
+            if (!isAlive()) {
+                throw new IllegalStateException(
+                        command + " ended while the test waited until " + what.get() + report());
+            }
+            return condition.getAsBoolean();
+        });
+    }
+
+    private String report() {
+        String output = output();
+        return "; the end of " + log + ":\n" + output.substring(Math.max(0, output.length() - REPORTED_CHARACTERS));
+    }
+
     /** Waits until the process ends. Returns its exit code. */
     public int awaitEnd(Duration limit) {
         Process ending = running();
@@ -164,6 +194,14 @@ public final class NodeProcess implements AutoCloseable {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** The lines of the output that match {@link NativeExecutable#MISSING_PART}. */
+    public List<String> missingParts() {
+        return output().lines()
+                .filter(NativeExecutable.MISSING_PART.asPredicate())
+                .distinct()
+                .toList();
     }
 
     /** Resident memory in MiB, from Linux' {@code /proc}. */

@@ -42,7 +42,7 @@ class PointsInTimeIT {
             leader.process().kill();
             leader.process().awaitEnd(TestCluster.PATIENCE);
             leader.process().start();
-            cluster.awaitReady(leader);
+            leader.awaitReady();
 
             for (Member member : cluster.members()) {
                 assertThat(output(member, "history", "app/color", "--times")).isEqualTo(history);

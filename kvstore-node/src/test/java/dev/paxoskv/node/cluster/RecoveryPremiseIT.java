@@ -24,7 +24,7 @@ class RecoveryPremiseIT {
             Member stale = cluster.member(2);
             List<Member> majority = cluster.members().subList(0, 2);
             Member serving = majority.getFirst();
-            String data = "--data-dir=" + cluster.files().data(stale.index());
+            String data = "--data-dir=" + cluster.data(stale.index());
             String id = serving.http().status().path("cluster_id").asText();
             String[] recover = {"recover", data, "--acknowledge-data-loss=" + id, "--keep-members"};
             stop(stale);
@@ -39,7 +39,7 @@ class RecoveryPremiseIT {
             assertThat(unchecked.exitCode()).isZero();
             assertThat(unchecked.errors()).contains("no answer came from");
             majority.forEach(each -> each.process().resume());
-            majority.forEach(cluster::awaitReady);
+            majority.forEach(Member::awaitReady);
             write(serving);
             stale.process().start();
             awaitLog(stale, "but that cluster still serves");
@@ -50,16 +50,15 @@ class RecoveryPremiseIT {
             majority.forEach(RecoveryPremiseIT::stop);
             assertThat(CommandLineRun.of("readmit", data, "--force").exitCode()).isZero();
             stale.process().start();
-            cluster.awaitReady(stale);
+            stale.awaitReady();
             serving.process().start();
             serving.process().awaitEnd(TestCluster.PATIENCE);
             serving.process().start();
-            cluster.awaitReady(serving);
+            serving.awaitReady();
             assertThat(run(serving, "diagnose").text().replaceAll("\\s+", " "))
                     .contains(
                             "A recovery has discarded the writes",
-                            cluster.files().data(serving.index()).resolve("before-recovery-1") + " on "
-                                    + serving.name());
+                            cluster.data(serving.index()).resolve("before-recovery-1") + " on " + serving.name());
         }
     }
 

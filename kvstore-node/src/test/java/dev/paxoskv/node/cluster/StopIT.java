@@ -35,9 +35,9 @@ class StopIT {
 
     @Test
     void completesAllRequestsBeforeStop() throws Exception {
-        try (TestCluster cluster = new TestCluster(3, directory)) {
-            // requests must not time out on a slow machine
-            cluster.members().forEach(member -> member.process().with("PAXOSKV_REQUEST_TIMEOUT", "1m"));
+        try (TestCluster cluster = TestCluster.in(directory)
+                .with("PAXOSKV_REQUEST_TIMEOUT", "1m") // requests must not time out on a slow machine
+                .build(3)) {
             cluster.start();
             Member leader = cluster.awaitLeader();
             stop(cluster, leader, "leader");
@@ -125,7 +125,7 @@ class StopIT {
                                                     .as(client.key)
                                                     .isEqualTo(client.done.get())));
         }
-        cluster.awaitReady(other);
+        other.awaitReady();
     }
 
     /** Writes 1, 2, 3 and so on to its own key until the node rejects it. Each write waits for the previous response. */

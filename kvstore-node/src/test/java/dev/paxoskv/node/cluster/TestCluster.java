@@ -1,70 +1,201 @@
 package dev.paxoskv.node.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** A cluster of real processes on free loopback ports, with its data and logs in one directory. Not thread-safe. */
+/**
+ * A cluster of real processes, with its data and logs in one directory. {@link #in} gives the builder, which also creates
+ * single nodes. Other threads may read the members and close the cluster; the rest is not thread-safe.
+ */
 public final class TestCluster implements AutoCloseable {
     /** Limits waits for conditions. A busy machine may take minutes. */
     public static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    private final Files files;
-    private final List<Member> members = new ArrayList<>();
+    private final Builder options;
+    private final List<Member> members = new CopyOnWriteArrayList<>();
 
-    /** The files of the cluster. */
-    record Files(Path directory) {
-        Path clusterFile() {
-            return directory.resolve("cluster.json");
+    /** The members, and the nodes that join or have left. */
+    private final List<Member> created = new CopyOnWriteArrayList<>();
+
+    /** The options of nodes and their clients. */
+    public static final class Builder {
+        private final Path directory;
+        private IntFunction<Path> data;
+        private Consumer<Member> setUp = _ -> {};
+        private Duration clientTimeout = HttpNode.TIMEOUT;
+        private boolean tls;
+
+        private Builder(Path directory) {
+            this.directory = directory;
+            data = index -> directory.resolve(name(index));
         }
 
-        Path data(int index) {
-            return directory.resolve("n" + (index + 1));
+        /** With TLS, nodes have {@link TestCertificates#NODE}, and their clients the certificate of root. */
+        public Builder tls(boolean enabled) {
+            tls = enabled;
+            return this;
         }
 
-        Path log(int index) {
-            return directory.resolve("n" + (index + 1) + ".log");
+        /** Limits each request of {@link Member#http} and {@link Member#grpc}. The default is 10 seconds. */
+        public Builder clientTimeout(Duration timeout) {
+            clientTimeout = timeout;
+            return this;
+        }
+
+        /** Sets the data directory of the member with each index. The default has the name of the member. */
+        public Builder data(IntFunction<Path> place) {
+            data = place;
+            return this;
+        }
+
+        /** Sets an environment variable of all nodes: a setting, or {@code PAXOSKV_JAVA_OPTS} for the heap. */
+        public Builder with(String variable, String value) {
+            return each(node -> node.process().with(variable, value));
+        }
+
+        /** Starts all nodes with this launcher, such as that of a {@link PreviousBuild}. */
+        public Builder launchedBy(Path launcher) {
+            return each(node -> node.process().launchedBy(launcher));
+        }
+
+        /** Prepares each node when it is created, for options that differ, such as its network namespace. */
+        public Builder each(Consumer<Member> step) {
+            setUp = setUp.andThen(step);
+            return this;
+        }
+
+        /** Creates a cluster on free loopback ports without starting it. */
+        public TestCluster build(int size) {
+            return build(NodePorts.free(size));
+        }
+
+        /** Creates a cluster at these addresses without starting it. */
+        public TestCluster build(List<NodePorts> ports) {
+            return new TestCluster(this, ports);
+        }
+
+        /** Creates a node with these arguments of {@code paxoskv} without starting it. The caller closes it. */
+        public Member node(String name, NodePorts ports, List<String> arguments, Path log) {
+            return create(0, name, ports, arguments, log);
+        }
+
+        private Member create(int index, String name, NodePorts ports, List<String> arguments, Path log) {
+            List<String> all = new ArrayList<>(arguments);
+            all.addAll(tls ? TestCertificates.NODE.flags() : List.of());
+            Member node = new Member(
+                    index,
+                    name,
+                    ports,
+                    new NodeProcess(all, log),
+                    new HttpNode(ports, clientTimeout, tls),
+                    new GrpcClient(ports, clientTimeout, tls));
+            setUp.accept(node);
+            return node;
+        }
+
+        private Path log(String name) {
+            return directory.resolve(name + ".log");
         }
     }
 
-    /** Creates a cluster without starting it. */
-    public TestCluster(int nodes, Path directory) {
-        this(NodePorts.free(nodes), directory);
+    /** Creates a cluster with the default options without starting it. */
+    public TestCluster(int size, Path directory) {
+        this(in(directory), NodePorts.free(size));
     }
 
-    /** Creates a cluster at these addresses without starting it. */
-    public TestCluster(List<NodePorts> ports, Path directory) {
-        this.files = new Files(directory);
-        writeClusterFile(ports);
+    private TestCluster(Builder options, List<NodePorts> ports) {
+        this.options = options;
+        writeClusterFile(
+                clusterFile(),
+                IntStream.range(0, ports.size())
+                        .mapToObj(index ->
+                                ports.get(index).clusterLine(data(index).toString()))
+                        .toList());
         for (int index = 0; index < ports.size(); index++) {
-            members.add(Member.of(index, ports.get(index), files));
+            List<String> arguments =
+                    List.of("node", "--cluster", clusterFile().toString(), "--index", Integer.toString(index));
+            members.add(create(index, ports.get(index), arguments));
         }
     }
 
-    private void writeClusterFile(List<NodePorts> ports) {
-        List<String> lines = new ArrayList<>();
-        for (int index = 0; index < ports.size(); index++) {
-            lines.add(ports.get(index).clusterLine(files.data(index).toString()));
-        }
+    /** Returns a builder of nodes that have their files in this directory. */
+    public static Builder in(Path directory) {
+        return new Builder(directory);
+    }
+
+    /**
+     * Starts a single node with TLS and without a cluster file, and waits until it is ready, or can join. Its clients are
+     * patient. The caller closes it.
+     */
+    public static Member startTlsNode(Path directory, String name, String... flags) {
+        Builder options = in(directory).tls(true).clientTimeout(PATIENCE);
+        NodePorts ports = NodePorts.free(1).getFirst();
+        List<String> arguments = arguments(name, ports, directory.resolve(name), flags);
+        Member node = options.node(name, ports, arguments, options.log(name));
+        String probe = arguments.contains("--join") ? "/q/health/live" : "/q/health/ready";
+        node.process()
+                .start()
+                .await(name + " passes " + probe, () -> node.http().passes(probe));
+        return node;
+    }
+
+    /** Writes a cluster file of {@linkplain NodePorts#clusterLine lines}, and returns it. */
+    public static Path writeClusterFile(Path file, List<String> lines) {
         try {
-            java.nio.file.Files.createDirectories(files.directory());
-            java.nio.file.Files.writeString(
-                    files.clusterFile(), lines.stream().collect(Collectors.joining(",\n", "[", "]\n")));
+            Files.createDirectories(file.getParent());
+            return Files.writeString(file, "[" + String.join(",\n", lines) + "]\n");
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    Files files() {
-        return files;
+    private static String name(int index) {
+        return "n" + (index + 1);
     }
 
+    private static List<String> arguments(String name, NodePorts ports, Path data, String... flags) {
+        List<String> arguments = new ArrayList<>(List.of("node", "--name=" + name, "--data=" + data));
+        arguments.addAll(ports.flags());
+        arguments.addAll(List.of(flags));
+        return arguments;
+    }
+
+    private Member create(int index, NodePorts ports, List<String> arguments) {
+        Member node = options.create(index, name(index), ports, arguments, options.log(name(index)));
+        created.add(node);
+        return node;
+    }
+
+    /** Creates a node that asks the members to join, without starting it. It ends with the cluster. */
+    public Member newcomer(int index, NodePorts ports) {
+        String seeds =
+                members.stream().map(member -> member.ports().peerAddress()).collect(Collectors.joining(","));
+        return create(index, ports, arguments(name(index), ports, data(index), "--join", "--seeds=" + seeds));
+    }
+
+    Path clusterFile() {
+        return options.directory.resolve("cluster.json");
+    }
+
+    /** The data directory of a member. */
+    Path data(int index) {
+        return options.data.apply(index);
+    }
+
+    /** The members. A test that adds or removes one changes this list too. */
     public List<Member> members() {
         return members;
     }
@@ -79,19 +210,8 @@ public final class TestCluster implements AutoCloseable {
                 .map(Member::process)
                 .filter(process -> !process.isAlive())
                 .forEach(NodeProcess::start);
-        members.forEach(this::awaitReady);
+        members.forEach(Member::awaitReady);
         return this;
-    }
-
-    /** Waits until this node serves linearizable requests. */
-    void awaitReady(Member member) {
-        Await.until("node " + member.index() + " is ready; its log is " + files.log(member.index()), PATIENCE, () -> {
-            if (!member.process().isAlive()) {
-                throw new IllegalStateException("node " + member.index() + " ended; it printed:\n"
-                        + member.process().output());
-            }
-            return member.http().isReady();
-        });
     }
 
     /** Waits until all members have applied the same entries. No client may write meanwhile. */
@@ -119,6 +239,6 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(Member::close);
+        created.forEach(Member::close);
     }
 }

@@ -68,21 +68,19 @@ class UpgradeIT {
             System.out.println("UpgradeIT is skipped: git history without commit " + release.commit());
         }
         assumeTrue(previous.isPresent(), "git history without commit " + release.commit());
-        try (TestCluster cluster = new TestCluster(3, directory)) {
-            for (Member member : cluster.members()) {
-                member.process()
-                        .launchedBy(previous.get())
-                        .with("PAXOSKV_REQUEST_TIMEOUT", "1m") // for slow machines
-                        .with("PAXOSKV_COMPACTION_RETENTION", "0s") // the judge reads every revision
-                        .with("PAXOSKV_COMPACTION_MAX_REVISIONS", "0");
-            }
+        try (TestCluster cluster = TestCluster.in(directory)
+                .launchedBy(previous.get())
+                .with("PAXOSKV_REQUEST_TIMEOUT", "1m") // for slow machines
+                .with("PAXOSKV_COMPACTION_RETENTION", "0s") // the judge reads every revision
+                .with("PAXOSKV_COMPACTION_MAX_REVISIONS", "0")
+                .build(3)) {
             cluster.start();
             FailoverLoad load = new FailoverLoad(cluster.members());
             try (load) {
                 awaitWrites(load);
                 cluster.member(0).http().snapshot(oldSnapshot());
                 for (Member member : leaderLast(cluster)) {
-                    upgrade(cluster, member);
+                    upgrade(member);
                     awaitWrites(load);
                 }
                 awaitFeatureLevel(cluster);
@@ -152,11 +150,11 @@ class UpgradeIT {
         return order;
     }
 
-    private static void upgrade(TestCluster cluster, Member member) {
+    private static void upgrade(Member member) {
         member.process().terminate();
         assertThat(member.process().awaitEnd(TestCluster.PATIENCE)).isIn(0, 143); // 143 up to 0.4.0
         member.process().launchedBy(PackagedProgram.LAUNCHER).start();
-        cluster.awaitReady(member);
+        member.awaitReady();
     }
 
     private static void awaitWrites(FailoverLoad load) {
@@ -164,8 +162,7 @@ class UpgradeIT {
         Await.until(
                 () -> "writes continue: " + load.violations(),
                 TestCluster.PATIENCE,
-                () -> load.written() >= goal
-                        || !load.violations().isEmpty());
+                () -> load.written() >= goal || !load.violations().isEmpty());
         assertThat(load.violations()).isEmpty();
     }
 

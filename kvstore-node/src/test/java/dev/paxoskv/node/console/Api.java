@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cluster.Member;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -18,8 +15,6 @@ import java.util.stream.IntStream;
 /** Another client of the cluster, beside the browser. Keys are percent-encoded. */
 record Api(Member node) {
     private static final int KEYS_PER_TRANSACTION = 125;
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     void put(String key, String value) {
         put(key, value.getBytes(UTF_8));
@@ -52,21 +47,14 @@ record Api(Member node) {
     }
 
     private byte[] send(String method, String target, byte[] body) {
-        HttpRequest request = node.http()
+        HttpRequest.Builder request = node.http()
                 .request("/api/v1/" + target)
                 .header("Content-Type", "application/json")
-                .method(method, BodyPublishers.ofByteArray(body))
-                .build();
-        try {
-            HttpResponse<byte[]> response = HTTP.send(request, BodyHandlers.ofByteArray());
-            assertThat(response.statusCode())
-                    .as(() -> request + ": " + new String(response.body(), UTF_8))
-                    .isBetween(200, 299);
-            return response.body();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        } catch (InterruptedException interrupted) {
-            throw new IllegalStateException("interrupted", interrupted);
-        }
+                .method(method, BodyPublishers.ofByteArray(body));
+        HttpResponse<byte[]> response = node.http().send(request, BodyHandlers.ofByteArray());
+        assertThat(response.statusCode())
+                .as(() -> response + ": " + new String(response.body(), UTF_8))
+                .isBetween(200, 299);
+        return response.body();
     }
 }

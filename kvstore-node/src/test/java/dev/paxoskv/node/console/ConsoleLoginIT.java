@@ -167,16 +167,7 @@ class ConsoleLoginIT extends ConsoleTestBase {
         open("cluster"); // the cleanup needs a page, also if nginx is missing
         try (TestCluster secure = new TestCluster(1, directory);
                 Nginx proxy = new Nginx(directory, "https", secure.member(0), directives)) {
-            secure.member(0)
-                    .process()
-                    .with("PAXOSKV_TLS_MODE", "optional")
-                    .with(
-                            "PAXOSKV_TLS_CERT_FILE",
-                            TestCertificates.NODE.certificate().toString())
-                    .with("PAXOSKV_TLS_KEY_FILE", TestCertificates.NODE.key().toString())
-                    .with(
-                            "PAXOSKV_TLS_CA_FILE",
-                            TestCertificates.NODE.authority().toString());
+            secure.member(0).process().with("PAXOSKV_TLS_MODE", "optional").with(TestCertificates.NODE.variables());
             enableUsers(new Api(secure.start().member(0)));
             browser.open(proxy.url("keys"));
             browser.click("aside a", "Switch user");

@@ -144,12 +144,12 @@ public final class FailoverLoad implements AutoCloseable {
 
     /** Returns the first violations of the whole run. The clients must have stopped, and all nodes must have caught up. */
     public List<String> judge() {
-        List<Judge.Contents> contents = nodes.stream()
-                .<Judge.Contents>map(node -> node.grpc()::allHere)
-                .toList();
+        List<Judge.Contents> contents =
+                nodes.stream().<Judge.Contents>map(node -> node.grpc()::allHere).toList();
         Judge.judge(recorder.history(), contents, nodes.getFirst().revision()).forEach(recorder::violation);
         if (recorder.history().undecided() > 0) {
-            recorder.violation("the check took too long for " + recorder.history().undecided() + " keys");
+            recorder.violation(
+                    "the check took too long for " + recorder.history().undecided() + " keys");
         }
         System.out.println(recorder.history().calls().size() + " requests, " + written + " acknowledged writes");
         return violations();

@@ -1,12 +1,9 @@
 package dev.paxoskv.node.faults;
 
 import dev.paxoskv.node.cluster.Await;
-import dev.paxoskv.node.cluster.GrpcClient;
 import dev.paxoskv.node.cluster.HttpNode;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NativeExecutable;
-import dev.paxoskv.node.cluster.NodePorts;
-import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.Program;
 import dev.paxoskv.node.cluster.TestCluster;
 import java.io.IOException;
@@ -20,15 +17,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A cluster of members, each on its own disk where possible, with ports for another node that replaces a member. Only
+ * Gives the members of a {@link TestCluster} their own disks and networks where possible, and replaces members. Only
  * {@link #members} and {@link #member} are thread-safe.
  */
 final class FaultCluster implements AutoCloseable {
@@ -48,70 +43,48 @@ final class FaultCluster implements AutoCloseable {
     private final Path directory;
     private final NodeNetwork network;
     private final boolean hasDisks;
-    private final boolean mixed;
     private final Map<Integer, NodeDisk> disks = new ConcurrentHashMap<>();
-    private final List<Member> members = new CopyOnWriteArrayList<>();
-
-    /** The members, and a node that joins or leaves. */
-    private final Set<Member> started = ConcurrentHashMap.newKeySet();
+    private final TestCluster cluster;
+    private final List<Member> members;
 
     /** In a mixed cluster, every second node runs on the JVM, so any three nodes have both builds. */
     FaultCluster(Path directory, NodeNetwork network, boolean hasDisks, boolean mixed) {
         this.directory = directory;
         this.network = network;
         this.hasDisks = hasDisks;
-        this.mixed = mixed;
+        cluster = TestCluster.in(directory)
+                .clientTimeout(CLIENT_TIMEOUT)
+                .data(index -> directory.resolve("n" + (index + 1) + (hasDisks ? "/data" : "")))
+                .with("PAXOSKV_INSECURE", "true")
+                .each(node -> node.process().wrappedBy(network.wrapper(node.index())))
+                .each(node -> chooseBuild(node, mixed))
+                .build(IntStream.range(0, SIZE).mapToObj(network::ports).toList());
+        members = cluster.members();
+    }
+
+    private static void chooseBuild(Member node, boolean mixed) {
+        if (mixed && node.index() % 2 == 1) {
+            node.process().with(NativeExecutable.VARIABLE, "");
+        }
+        if (runsOldBuild(node.index())) {
+            node.process().with(NativeExecutable.VARIABLE, "").launchedBy(Path.of(OLD));
+        }
     }
 
     /** Forms the cluster. */
     void start() {
-        String lines = IntStream.range(0, SIZE)
-                .mapToObj(index ->
-                        network.ports(index).clusterLine(createData(index).toString()))
-                .collect(Collectors.joining(",\n", "[", "]\n"));
-        Path file = directory.resolve("cluster.json");
-        try {
-            Files.writeString(file, lines);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-        for (int index = 0; index < SIZE; index++) {
-            members.add(start(index, "--cluster", file.toString(), "--index", Integer.toString(index)));
-        }
+        members.forEach(this::mountDisk);
+        members.forEach(member -> member.process().start());
         awaitReady();
         if (elections() == 0) {
             throw new IllegalStateException("the logs show no election, although there is a leader");
         }
     }
 
-    private Path createData(int index) {
-        Path place = directory.resolve("n" + (index + 1));
-        if (!hasDisks) {
-            return place;
+    private void mountDisk(Member node) {
+        if (hasDisks) {
+            disks.put(node.index(), NodeDisk.mount(directory.resolve(node.name())));
         }
-        NodeDisk disk = NodeDisk.mount(place);
-        disks.put(index, disk);
-        return disk.data();
-    }
-
-    private Member start(int index, String... arguments) {
-        NodePorts ports = network.ports(index);
-        List<String> all = new ArrayList<>(List.of("node"));
-        all.addAll(List.of(arguments));
-        NodeProcess process = new NodeProcess(all, directory.resolve("n" + (index + 1) + ".log"))
-                .wrappedBy(network.wrapper(index))
-                .with("PAXOSKV_INSECURE", "true");
-        if (mixed && index % 2 == 1) {
-            process.with(NativeExecutable.VARIABLE, "");
-        }
-        if (runsOldBuild(index)) {
-            process.with(NativeExecutable.VARIABLE, "").launchedBy(Path.of(OLD));
-        }
-        process.start();
-        Member member = new Member(
-                index, ports, process, new HttpNode(ports, CLIENT_TIMEOUT), new GrpcClient(ports, CLIENT_TIMEOUT));
-        started.add(member);
-        return member;
     }
 
     List<Member> members() {
@@ -130,12 +103,7 @@ final class FaultCluster implements AutoCloseable {
     }
 
     Member awaitLeader() {
-        Await.until("there is a leader", PATIENCE, () -> leader().isPresent());
-        return leader().orElseGet(this::awaitLeader);
-    }
-
-    private Optional<Member> leader() {
-        return members.stream().filter(Member::isLeader).findFirst();
+        return cluster.awaitLeader();
     }
 
     /** Returns how often a node has become the leader since the start, according to the logs of all nodes. */
@@ -160,23 +128,16 @@ final class FaultCluster implements AutoCloseable {
 
     /** Waits until every member serves linearizable requests and has space. */
     void awaitReady() {
-        members.forEach(this::awaitReady);
+        members.forEach(FaultCluster::awaitSpace);
     }
 
-    private void awaitReady(Member member) {
-        Await.until(() -> member.name() + " is ready: " + member.http().status(), PATIENCE, () -> {
-            requireAlive(member);
-            return member.http().isReady()
-                    && member.http().status().at("/space/state").asText().equals("ok");
-        });
-    }
-
-    static void requireAlive(Member member) {
-        if (!member.process().isAlive()) {
-            String output = member.process().output();
-            throw new IllegalStateException(member.name() + " exited by itself; last output:\n"
-                    + output.substring(Math.max(0, output.length() - 4000)));
-        }
+    private static void awaitSpace(Member member) {
+        HttpNode http = member.http();
+        member.process()
+                .await(
+                        () -> member.name() + " is ready: " + http.status(),
+                        () -> http.isReady()
+                                && http.status().at("/space/state").asText().equals("ok"));
     }
 
     /** Adds a new node as a learner, promotes it, and removes another member. */
@@ -191,7 +152,7 @@ final class FaultCluster implements AutoCloseable {
                 () -> leaving.http().membership().equals("removed")
                         && !leaving.http().isReady());
         discard(leaving);
-        awaitReady(joining);
+        awaitSpace(joining);
     }
 
     /** Replaces a member that has lost its disk by a new node with the same name. */
@@ -200,7 +161,7 @@ final class FaultCluster implements AutoCloseable {
         members.remove(lost);
         command("member", "remove", lost.name());
         discard(lost);
-        awaitReady(join(lost.index()));
+        awaitSpace(join(lost.index()));
     }
 
     private int freeIndex() {
@@ -211,29 +172,22 @@ final class FaultCluster implements AutoCloseable {
     }
 
     private Member join(int index) {
-        NodePorts ports = network.ports(index);
-        String seeds = members.stream()
-                .map(member -> member.ports().host() + ":" + member.ports().peer())
-                .collect(Collectors.joining(","));
-        Member joining = start(
-                index,
-                ("--join --name n" + (index + 1) + " --seeds " + seeds + " --peer-addr " + ports.host() + ":"
-                                + ports.peer() + " --http-addr " + ports.host() + ":" + ports.http() + " --grpc-addr "
-                                + ports.host() + ":" + ports.grpc() + " --data " + createData(index))
-                        .split(" ", -1));
-        Await.until(() -> joining.name() + " answers: " + joining.http().status(), PATIENCE, () -> {
-            requireAlive(joining);
-            return !joining.http().status().path("member_id").asText().isEmpty();
-        });
-        command("member", "add", url(joining), "--voter");
+        Member joining = cluster.newcomer(index, network.ports(index));
+        mountDisk(joining);
+        HttpNode http = joining.http();
+        joining.process()
+                .start()
+                .await(
+                        () -> joining.name() + " answers: " + http.status(),
+                        () -> !http.status().path("member_id").asText().isEmpty());
+        command("member", "add", http.url(), "--voter");
         members.add(joining);
         return joining;
     }
 
     private void discard(Member member) {
         member.close();
-        started.remove(member);
-        Path place = directory.resolve("n" + (member.index() + 1));
+        Path place = directory.resolve(member.name());
         NodeDisk disk = disks.remove(member.index());
         if (disk != null) {
             disk.close();
@@ -251,23 +205,18 @@ final class FaultCluster implements AutoCloseable {
     void command(String... arguments) {
         List<String> all = new ArrayList<>(Arrays.asList(arguments));
         all.add("--endpoints");
-        all.add(members.stream().map(FaultCluster::url).collect(Collectors.joining(",")));
+        all.add(members.stream().map(member -> member.http().url()).collect(Collectors.joining(",")));
         Program run = Program.run(directory, all.toArray(String[]::new));
         if (run.exitCode() != 0) {
             throw new IllegalStateException(all + " exited with code " + run.exitCode() + ":\n" + run.output());
         }
     }
 
-    static String url(Member member) {
-        return "http://" + member.ports().host() + ":" + member.ports().http();
-    }
-
     /** Stops all nodes and unmounts all disks, regardless of their state. A second call does nothing. */
     @Override
     public synchronized void close() {
         disks.values().forEach(NodeDisk::thaw);
-        started.forEach(Member::close);
-        started.clear();
+        cluster.close();
         disks.values().forEach(NodeDisk::close);
         disks.clear();
     }

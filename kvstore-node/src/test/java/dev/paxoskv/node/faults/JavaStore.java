@@ -40,7 +40,7 @@ final class JavaStore implements StoreClient, AutoCloseable {
     /** Creates a client for the current members. */
     static RestClient connect(FaultCluster cluster, Member first) {
         List<URI> endpoints = Stream.concat(Stream.of(first), cluster.members().stream())
-                .map(member -> URI.create(FaultCluster.url(member)))
+                .map(member -> URI.create(member.http().url()))
                 .distinct()
                 .toList();
         return new RestClient(() -> new Http(null, TIMEOUT), endpoints, Terms.LIBRARY).retrying(TIMEOUT);

@@ -112,7 +112,8 @@ final class Judge {
                 continue;
             }
             changes.add(new Change(revision, stored.key(), Long.toString(stored.number())));
-            if (stored.modRevision() != revision || stored.version() != (previous == null ? 1 : previous.version() + 1)) {
+            if (stored.modRevision() != revision
+                    || stored.version() != (previous == null ? 1 : previous.version() + 1)) {
                 violations.add(stored + " cannot follow " + previous + " at revision " + revision);
             }
         }

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.faults;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.HttpNode;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.faults.StoreClient.Result;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -56,10 +56,12 @@ final class LeaseClient implements Runnable {
         String lease = text(body, "id");
         String key = "lease/" + lease;
         Member node = node();
-        Answer<Result> put = RestStore.send(
-                node,
-                node.http().request("/api/v1/kv/" + key + "?lease=" + lease).PUT(BodyPublishers.ofString("alive")),
-                response -> Result.written(0, response.statusCode() == 200));
+        Answer<Result> put = node.http()
+                .rest(
+                        node.http()
+                                .request("/api/v1/kv/" + key + "?lease=" + lease)
+                                .PUT(BodyPublishers.ofString("alive")),
+                        response -> Result.written(0, response.statusCode() == 200));
         if (put instanceof Answer.Done<Result>(Result result) && result.succeeded()) {
             keepAlive(lease, key, sent + TTL_NANOS);
             Await.until(key + " vanishes after the last renewal", FaultCluster.PATIENCE, () -> isMissing(key));
@@ -93,20 +95,16 @@ final class LeaseClient implements Runnable {
 
     private Answer<String> post(String target, String body) {
         Member node = node();
-        return RestStore.send(
-                node,
-                node.http()
-                        .request(target)
-                        .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(body)),
-                HttpResponse::body);
+        return node.http()
+                .rest(
+                        node.http()
+                                .request(target)
+                                .header("Content-Type", "application/json")
+                                .POST(BodyPublishers.ofString(body)),
+                        HttpResponse::body);
     }
 
     private static String text(String json, String field) {
-        try {
-            return RestStore.JSON.readTree(json).path(field).asText();
-        } catch (JsonProcessingException broken) {
-            throw new IllegalStateException("no JSON: " + json, broken);
-        }
+        return HttpNode.json(json).path(field).asText();
     }
 }

@@ -7,15 +7,11 @@ import dev.paxoskv.node.cluster.Commands;
 import dev.paxoskv.node.cluster.HttpNode;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.TestCluster;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +39,7 @@ final class Machine {
     }
 
     String peer() {
-        return ports.host() + ":" + ports.peer();
+        return ports.peerAddress();
     }
 
     /** The clients of the latest process. */
@@ -70,16 +66,11 @@ final class Machine {
     }
 
     void startWith(List<Machine> list) {
-        Path file = site.newPath("cluster.json");
-        try {
-            Files.writeString(
-                    file,
-                    list.stream()
-                            .map(each -> each.ports.clusterLine(each.data.toString()))
-                            .collect(Collectors.joining(",", "[", "]")));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        Path file = TestCluster.writeClusterFile(
+                site.newPath("cluster.json"),
+                list.stream()
+                        .map(each -> each.ports.clusterLine(each.data.toString()))
+                        .toList());
         arguments = List.of("node", "--name=" + name, "--cluster=" + file, "--index=" + list.indexOf(this));
         restart();
     }
@@ -96,7 +87,8 @@ final class Machine {
         kill();
         // a machine that clients do not use has data of its own
         load = new NodeLoad(
-                site.startNode(ports, arguments, log), site.machines().contains(this) ? site.writes() : new Writes());
+                site.startNode(name, ports, arguments, log),
+                site.machines().contains(this) ? site.writes() : new Writes());
     }
 
     void stop() {
@@ -118,13 +110,8 @@ final class Machine {
 
     /** Appends the name and the addresses of this machine to a command. */
     String[] withAddresses(String... command) {
-        return Stream.concat(
-                        Stream.of(command),
-                        Stream.of(
-                                "--name=" + name,
-                                "--peer-addr=" + peer(),
-                                "--http-addr=" + ports.host() + ":" + ports.http(),
-                                "--grpc-addr=" + ports.host() + ":" + ports.grpc()))
+        return Stream.of(List.of(command), List.of("--name=" + name), ports.flags())
+                .flatMap(List::stream)
                 .toArray(String[]::new);
     }
 

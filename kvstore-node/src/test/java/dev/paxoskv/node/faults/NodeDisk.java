@@ -38,11 +38,6 @@ final class NodeDisk implements AutoCloseable {
         return disk;
     }
 
-    /** The data directory of the node, below the mount point. */
-    Path data() {
-        return mountPoint.resolve("data");
-    }
-
     /** Makes writes hang: they neither complete nor fail. */
     synchronized void freeze() {
         require(Commands.succeeds("fsfreeze", "--freeze", mountPoint.toString()), "freeze");

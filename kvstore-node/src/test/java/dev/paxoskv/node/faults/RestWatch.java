@@ -3,6 +3,7 @@ package dev.paxoskv.node.faults;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.cluster.HttpNode;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.faults.WatchLog.Change;
 import java.io.BufferedReader;
@@ -36,7 +37,7 @@ record RestWatch(String prefix) implements Watcher.Stream {
             }
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(DATA)) {
-                    log.add(changes(RestStore.JSON.readTree(line.substring(DATA.length()))));
+                    log.add(changes(HttpNode.json(line.substring(DATA.length()))));
                 }
             }
         }

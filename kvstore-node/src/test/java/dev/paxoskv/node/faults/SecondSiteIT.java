@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -47,14 +46,11 @@ class SecondSiteIT {
 
     @Test
     void theVotersMoveThereAndBackAndTheStandbyOutlivesThem() throws IOException {
-        NodePorts free = NodePorts.free(1).getFirst();
-        List<NodePorts> ports = IntStream.range(0, 2 * SITE)
-                .mapToObj(index -> new NodePorts("127.0.0." + (11 + index), free.peer(), free.http(), free.grpc()))
-                .toList();
-        try (TestCluster cluster = new TestCluster(ports, directory);
+        try (TestCluster cluster = TestCluster.in(directory)
+                        .each(member -> member.process().with("PAXOSKV_MEMBER_ZONE", zone(member)))
+                        .build(NodePorts.atOwnHosts(2 * SITE));
                 PeerRelay _ =
                         new PeerRelay(cluster.members(), (a, b) -> zone(a).equals(zone(b)) ? Duration.ZERO : DELAY)) {
-            cluster.members().forEach(member -> member.process().with("PAXOSKV_MEMBER_ZONE", zone(member)));
             cluster.start();
             Member leader = cluster.awaitLeader();
             assertThat(succeed(leader, "member demote " + leader.name())).contains("is a learner");
@@ -191,6 +187,6 @@ class SecondSiteIT {
     }
 
     private static CommandLineRun run(Member at, String command) {
-        return CommandLineRun.of((command + " --endpoints " + FaultCluster.url(at)).split(" ", -1));
+        return CommandLineRun.of((command + " --endpoints " + at.http().url()).split(" ", -1));
     }
 }

@@ -6,14 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cluster.GrpcClient;
-import dev.paxoskv.node.cluster.HttpNode;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NodePorts;
-import dev.paxoskv.node.cluster.NodeProcess;
-import dev.paxoskv.node.cluster.TlsNode;
+import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.tls.TestCertificates;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +24,7 @@ final class Site implements AutoCloseable {
 
     private final Path directory;
     private final boolean tls;
-    private final HttpClient http = TlsNode.newClient();
+    private final TestCluster.Builder nodes;
     private final Writes writes = new Writes();
     private final List<Machine> machines = new ArrayList<>();
     private final List<Machine> created = new ArrayList<>();
@@ -39,6 +35,7 @@ final class Site implements AutoCloseable {
     Site(Path directory, boolean tls) {
         this.directory = directory;
         this.tls = tls;
+        nodes = TestCluster.in(directory).tls(tls).clientTimeout(CLIENT_TIMEOUT);
     }
 
     /** The machines that clients use: those of the members, and copies of them. The caller may change the list. */
@@ -61,30 +58,16 @@ final class Site implements AutoCloseable {
         return directory.resolve(++files + "-" + name);
     }
 
-    Member startNode(NodePorts ports, List<String> arguments, Path log) {
-        List<String> all = new ArrayList<>(arguments);
-        all.addAll(certificatesOfNodes());
-        return new Member(
-                0,
-                ports,
-                new NodeProcess(all, log).start(),
-                new HttpNode(tls ? "https" : "http", ports, CLIENT_TIMEOUT, http),
-                tls
-                        ? new GrpcClient(ports, CLIENT_TIMEOUT, TestCertificates.ROOT.client()::secure)
-                        : new GrpcClient(ports, CLIENT_TIMEOUT));
-    }
-
-    private List<String> certificatesOfNodes() {
-        TestCertificates node = TestCertificates.NODE;
-        return tls
-                ? List.of("--tls-cert=" + node.certificate(), "--tls-key=" + node.key(), "--tls-ca=" + node.authority())
-                : List.of();
+    Member startNode(String name, NodePorts ports, List<String> arguments, Path log) {
+        Member node = nodes.node(name, ports, arguments, log);
+        node.process().start();
+        return node;
     }
 
     /** Runs a command on a data directory. It may refuse, but must not fail halfway. */
     void attemptOffline(boolean withCertificates, String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(withCertificates ? certificatesOfNodes() : List.of());
+        all.addAll(withCertificates && tls ? TestCertificates.NODE.flags() : List.of());
         CommandLineRun run = CommandLineRun.of(all.toArray(String[]::new));
         note("  paxoskv " + String.join(" ", arguments) + ": exit code " + run.exitCode() + " "
                 + run.errors().strip());
@@ -139,6 +122,5 @@ final class Site implements AutoCloseable {
     @Override
     public void close() {
         created.forEach(Machine::kill);
-        http.shutdownNow();
     }
 }

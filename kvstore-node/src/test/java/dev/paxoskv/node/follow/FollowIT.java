@@ -53,7 +53,7 @@ class FollowIT {
                 stores.awaitCopy();
             }
             second.start();
-            FollowedEtcd.await(second, () -> second.output().contains("caught up"));
+            second.await("it has caught up", () -> second.output().contains("caught up"));
             deleteMany(etcd);
             stores.awaitCopy();
             writeRandomly(etcd);
@@ -62,7 +62,7 @@ class FollowIT {
             stores.follower.kill();
             stores.follower.start();
             writeRandomly(etcd);
-            FollowedEtcd.await(stores.follower, () -> !etcd.leases().containsValue(2L));
+            stores.follower.await("the lease expires", () -> !etcd.leases().containsValue(2L));
 
             long last = etcd.write(delete("a", ""));
             stores.awaitCopy();
@@ -72,8 +72,8 @@ class FollowIT {
             etcd.write(delete("b", ""));
             stores.follower.start();
             stores.awaitCopy();
-            FollowedEtcd.await(
-                    stores.follower,
+            stores.follower.await(
+                    "the copy has the leases of etcd",
                     () -> stores.copy.leases().equals(etcd.leases())
                             && stores.copy
                                             .call(

@@ -12,7 +12,6 @@ import dev.paxoskv.etcd.SnapshotRequest;
 import dev.paxoskv.node.api.etcd.EtcdProcess;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.NodeProcess;
 import dev.paxoskv.node.cluster.TestCluster;
@@ -24,7 +23,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -119,9 +117,7 @@ final class FollowedEtcd implements AutoCloseable {
                         "--peer-addr=" + address(nodePorts.peer()),
                         "--http-addr=" + address(nodePorts.http()),
                         "--grpc-addr=" + grpcAddress()),
-                "--tls-cert=" + TestCertificates.NODE.certificate(),
-                "--tls-key=" + TestCertificates.NODE.key(),
-                "--tls-ca=" + TestCertificates.NODE.authority());
+                TestCertificates.NODE.flags().toArray(String[]::new));
     }
 
     List<String> sourceOptions() {
@@ -217,25 +213,17 @@ final class FollowedEtcd implements AutoCloseable {
 
     void restartNode() {
         restart(node, copy);
-        await(node, () -> run("status").exitCode() != ExitCode.UNAVAILABLE); // the HTTP port opens last
+        node.await("the HTTP port is open", () -> run("status").exitCode() != ExitCode.UNAVAILABLE); // it opens last
     }
 
     private static void restart(NodeProcess process, StoreClient client) {
         process.kill();
-        process.start();
-        await(process, client::answers);
-    }
-
-    static void await(NodeProcess process, BooleanSupplier condition) {
-        Await.until(process::output, TestCluster.PATIENCE, () -> {
-            assertThat(process.isAlive()).as(process::output).isTrue();
-            return condition.getAsBoolean();
-        });
+        process.start().await("the store answers", client::answers);
     }
 
     void awaitCopy() {
         long revision = etcd.revision();
-        await(follower, () -> copy.revision() >= revision);
+        follower.await("the copy has revision " + revision, () -> copy.revision() >= revision);
     }
 
     private List<String> words(String... command) {

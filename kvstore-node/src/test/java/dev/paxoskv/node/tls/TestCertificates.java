@@ -23,6 +23,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -107,6 +108,19 @@ public enum TestCertificates {
     /** Returns the certificate of the authority that issued it. */
     public Path authority() {
         return DIRECTORY.resolve(authority + ".pem");
+    }
+
+    /** Returns these files as flags of a node. */
+    public List<String> flags() {
+        return List.of("--tls-cert=" + certificate(), "--tls-key=" + key(), "--tls-ca=" + authority());
+    }
+
+    /** Returns these files as environment variables of a node. */
+    public Map<String, String> variables() {
+        return Map.of(
+                "PAXOSKV_TLS_CERT_FILE", certificate().toString(),
+                "PAXOSKV_TLS_KEY_FILE", key().toString(),
+                "PAXOSKV_TLS_CA_FILE", authority().toString());
     }
 
     /** Returns TLS options that use these files directly. */

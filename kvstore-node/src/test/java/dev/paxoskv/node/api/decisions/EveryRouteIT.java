@@ -3,13 +3,16 @@ package dev.paxoskv.node.api.decisions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.cluster.Await;
-import dev.paxoskv.node.cluster.TlsNode;
+import dev.paxoskv.node.cluster.HttpNode;
+import dev.paxoskv.node.cluster.Member;
+import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.tls.TestCertificates;
 import io.grpc.Grpc;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,9 +66,10 @@ class EveryRouteIT {
                 .filter(row -> !row.name().equals(NEEDS_LAGGING_NODE))
                 .filter(row -> life.stream().noneMatch(step -> haveOneRoute(step, row)))
                 .toList();
-        try (TlsNode node = new TlsNode(directory, "n1");
-                Door rest = new RestDoor(TlsNode.newClient(), node.url());
-                Door gateway = new GatewayDoor(TlsNode.newClient(), node.etcdUrl());
+        try (Member node = TestCluster.startTlsNode(directory, "n1");
+                Door rest = new RestDoor(HttpNode.newTlsClient(), node.http().url());
+                Door gateway =
+                        new GatewayDoor(HttpNode.newTlsClient(), node.grpc().url());
                 Door grpc = grpc(node)) {
             List<Door> doors = List.of(rest, gateway, grpc);
             RemoteScene scene = new RemoteScene(rest);
@@ -81,7 +85,7 @@ class EveryRouteIT {
             } catch (IOException | RuntimeException broken) {
                 failures.add("the test cannot continue: " + broken);
             }
-            failures.addAll(node.missingParts());
+            failures.addAll(node.process().missingParts());
         }
         assertThat(String.join("\n", failures)).isEmpty();
     }
@@ -108,11 +112,13 @@ class EveryRouteIT {
     }
 
     /** A change is rejected until the one before it is complete, and the learner has caught up. */
-    private void changeMembers(Door door, List<Row> life, RemoteScene scene, TlsNode first) throws Exception {
-        try (TlsNode second = new TlsNode(directory, name(door), "--join", "--seeds=" + first.peer())) {
-            String status = second.get(second.url() + "/api/v1/admin/status").body();
-            String id =
-                    new ObjectMapper().readTree(status).required("member_id").asText();
+    private void changeMembers(Door door, List<Row> life, RemoteScene scene, Member first) throws Exception {
+        try (Member second = TestCluster.startTlsNode(
+                directory, name(door), "--join", "--seeds=" + first.ports().peerAddress())) {
+            String id = second.http()
+                    .ask("/api/v1/admin/status")
+                    .required("member_id")
+                    .asText();
             for (Row row : life) {
                 long end = System.nanoTime() + CHANGE_LIMIT.toNanos();
                 List<String> failure;
@@ -120,10 +126,10 @@ class EveryRouteIT {
                     Await.nextCheck();
                     JsonNode epoch = scene.read("GET /cluster/members").path("config_epoch");
                     failure = send(door, row, text -> withMember(text, second, id, epoch.asText()));
-                } while (!failure.isEmpty() && first.missingParts().isEmpty() && System.nanoTime() < end);
+                } while (!failure.isEmpty() && first.process().missingParts().isEmpty() && System.nanoTime() < end);
                 failures.addAll(failure);
             }
-            failures.addAll(second.missingParts());
+            failures.addAll(second.process().missingParts());
             // on a slow machine, REST answers a removal while the other one of two voters still needs this node
             long end = System.nanoTime() + CHANGE_LIMIT.toNanos();
             while (!scene.read("GET /cluster").path("config_committed").asBoolean() && System.nanoTime() < end) {
@@ -132,13 +138,13 @@ class EveryRouteIT {
         }
     }
 
-    private static String withMember(String text, TlsNode node, String id, String epoch) {
+    private static String withMember(String text, Member node, String id, String epoch) {
         return text.replace("members/2", "members/" + id)
                 .replace("\"2\"", '"' + id + '"')
                 .replace("ID\":2", "ID\":\"" + Long.toUnsignedString(Long.parseUnsignedLong(id, 16)) + '"')
                 .replace("expected_epoch=3", "expected_epoch=" + epoch)
                 .replace("http://", "https://")
-                .replace("h3:3000", node.peer())
+                .replace("h3:3000", node.ports().peerAddress())
                 .replace("h4:3000", "localhost:" + node.ports().peer());
     }
 
@@ -170,30 +176,31 @@ class EveryRouteIT {
     }
 
     /** The routes that are not part of the API, and each file of the console. */
-    private void readFiles(TlsNode node) throws IOException {
-        read(node, node.url() + "/q/openapi", "/api/v1/txn");
-        read(node, node.url() + "/q/openapi.json", "\"/api/v1/txn\"");
-        read(node, node.url() + "/q/swagger-ui/", "swagger-ui-bundle.js");
-        read(node, node.url() + "/q/swagger-ui/swagger-ui-bundle.js", "SwaggerUIBundle");
+    private void readFiles(Member node) throws IOException {
+        read(node, node.http().url() + "/q/openapi", "/api/v1/txn");
+        read(node, node.http().url() + "/q/openapi.json", "\"/api/v1/txn\"");
+        read(node, node.http().url() + "/q/swagger-ui/", "swagger-ui-bundle.js");
+        read(node, node.http().url() + "/q/swagger-ui/swagger-ui-bundle.js", "SwaggerUIBundle");
         for (String probe : List.of("", "/live", "/ready", "/started")) {
-            read(node, node.url() + "/q/health" + probe, "UP");
+            read(node, node.http().url() + "/q/health" + probe, "UP");
         }
         for (String metric : List.of("paxoskv_leases", "jvm_memory_used_bytes", "process_files_open_files")) {
-            read(node, node.url() + "/q/metrics", metric);
-            read(node, node.etcdUrl() + "/metrics", metric);
+            read(node, node.http().url() + "/q/metrics", metric);
+            read(node, node.grpc().url() + "/metrics", metric);
         }
-        read(node, node.etcdUrl() + "/health", "true");
-        read(node, node.etcdUrl() + "/version", "etcdserver");
+        read(node, node.grpc().url() + "/health", "true");
+        read(node, node.grpc().url() + "/version", "etcdserver");
         try (Stream<Path> files = Files.walk(CONSOLE)) {
             for (Path file : files.filter(each -> each.toString().matches(".*\\.(html|js|css|svg)"))
                     .toList()) {
-                read(node, node.url() + "/ui/" + CONSOLE.relativize(file), Files.readString(file));
+                read(node, node.http().url() + "/ui/" + CONSOLE.relativize(file), Files.readString(file));
             }
         }
     }
 
-    private void read(TlsNode node, String url, String part) throws IOException {
-        HttpResponse<String> response = node.get(url);
+    private void read(Member node, String url, String part) {
+        HttpResponse<String> response =
+                node.http().send(HttpRequest.newBuilder(URI.create(url)).timeout(TestCluster.PATIENCE));
         if (response.statusCode() != 200 || !response.body().contains(part)) {
             failures.add(
                     "%s: expected %.40s, got %d %.200s".formatted(url, part, response.statusCode(), response.body()));
@@ -204,7 +211,7 @@ class EveryRouteIT {
         return door.getClass().getSimpleName();
     }
 
-    private static Door grpc(TlsNode node) throws IOException {
+    private static Door grpc(Member node) throws IOException {
         TestCertificates root = TestCertificates.ROOT;
         var credentials = TlsChannelCredentials.newBuilder()
                 .trustManager(root.authority().toFile())
