@@ -130,7 +130,7 @@ public final class Arrivals {
     }
 
     /** Whether the node has made the client wait since this time. A late request is then not the fault of the client. */
-    public boolean wereDelayedSince(long nanos) {
+    boolean wereDelayedSince(long nanos) {
         return waiting > 0 || lastDelay - nanos > 0;
     }
 

@@ -17,10 +17,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
-import io.netty.channel.EventLoop;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each gRPC call its scope and applies the limits, on both ports and for the JSON gateway. */
@@ -44,7 +41,6 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
 
     private final PortBudgets budgets;
     private final NodeTls tls;
-    private final Map<EventLoop, ArrivalDeadlines> deadlines = new ConcurrentHashMap<>();
 
     public CallLimits(PortBudgets budgets, NodeTls tls) {
         this.budgets = budgets;
@@ -77,7 +73,7 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
         LimitedCall<Q, A> limited = new LimitedCall<>(call, headers, connection, stream, scope, kind, budgets.memory());
         IncomingRequest request = IncomingRequest.KEY.get();
         if (request != null) { // requests over HTTP/1.1 have arrived
-            request.belongsTo(limited, stream, deadlinesOf(connection.loop()));
+            request.belongsTo(limited, stream);
         }
         try {
             return limited.passOn(next.startCall(limited, headers));
@@ -102,11 +98,6 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
         return Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests; this connection has "
                 + connection.calls(kind).used()
                 + " streams of this kind: use one stream for several watches, more connections, or another node");
-    }
-
-    private ArrivalDeadlines deadlinesOf(EventLoop loop) {
-        return deadlines.computeIfAbsent(
-                loop, its -> new ArrivalDeadlines(its, budgets.memory().arrival()));
     }
 
     private static CallKind kindOf(MethodDescriptor<?, ?> method) {

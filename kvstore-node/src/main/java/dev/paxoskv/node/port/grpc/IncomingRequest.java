@@ -2,6 +2,7 @@ package dev.paxoskv.node.port.grpc;
 
 import dev.paxoskv.node.admission.Ledger;
 import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.scope.Scope;
 import io.grpc.Context;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
@@ -25,7 +26,7 @@ final class IncomingRequest extends ServerStreamTracer {
     private int stream;
     private Ledger.@Nullable Charge charge;
     private @Nullable LimitedCall<?, ?> call;
-    private @Nullable ArrivalDeadlines deadlines;
+    private @Nullable Scope deadline;
 
     IncomingRequest(MemoryLimits limits) {
         this.limits = limits;
@@ -40,13 +41,11 @@ final class IncomingRequest extends ServerStreamTracer {
      * Tells the call of the request, which is rejected if the request is too slow or if too much arrives at once. A stream may
      * have no request for a long time.
      */
-    void belongsTo(LimitedCall<?, ?> its, int id, ArrivalDeadlines ofLoop) {
+    void belongsTo(LimitedCall<?, ?> its, int id) {
         stream = id;
         call = its;
-        deadlines = ofLoop;
-        its.scope().onEnd(this::release);
         if (its.getMethodDescriptor().getType().clientSendsOneMessage()) {
-            ofLoop.begin(this);
+            startDeadline(its);
         }
     }
 
@@ -54,8 +53,7 @@ final class IncomingRequest extends ServerStreamTracer {
     public void inboundWireSize(long bytes) {
         arrived += bytes;
         LimitedCall<?, ?> its = call;
-        ArrivalDeadlines ofLoop = deadlines;
-        if (arrived <= SMALL || its == null || ofLoop == null || its.scope().hasEnded()) {
+        if (arrived <= SMALL || its == null || its.scope().hasEnded()) {
             return;
         }
         if (charge == null) {
@@ -64,27 +62,25 @@ final class IncomingRequest extends ServerStreamTracer {
                     .charge(its.scope());
         }
         if (!its.connection().countArrived(charge, arrived)) {
-            its.reject(LimitedCall.TOO_MANY);
-            deadlines = null;
-            ofLoop.end(this);
-            release();
-            return;
+            reject(its, LimitedCall.TOO_MANY);
+        } else if (deadline == null) {
+            startDeadline(its);
         }
-
-        ofLoop.begin(this);
     }
 
-    boolean wasDelayedSince(long nanos) {
-        return call != null && call.connection().arrivals().wereDelayedSince(nanos);
+    private void startDeadline(LimitedCall<?, ?> its) {
+        deadline = its.scope().child();
+        its.connection().arrivals().limit(deadline, limits.arrival(), () -> reject(its, tooSlow()));
     }
 
-    /** The time is over. */
-    void late() {
-        LimitedCall<?, ?> its = call;
-        if (its != null) {
-            its.reject(Status.DEADLINE_EXCEEDED.withDescription("the request did not arrive completely within "
-                    + limits.arrival().toSeconds() + " seconds"));
-        }
+    private Status tooSlow() {
+        return Status.DEADLINE_EXCEEDED.withDescription(
+                "the request did not arrive completely within " + limits.arrival().toSeconds() + " seconds");
+    }
+
+    private void reject(LimitedCall<?, ?> its, Status why) {
+        its.reject(why);
+        call = null;
         release();
     }
 
@@ -98,8 +94,9 @@ final class IncomingRequest extends ServerStreamTracer {
             charge.clear();
         }
         arrived = 0;
-        if (deadlines != null) {
-            deadlines.end(this);
+        if (deadline != null) {
+            deadline.end();
+            deadline = null;
         }
     }
 }
