@@ -116,6 +116,14 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
         }
     }
 
+    /** Says that the request of a stream is executed only at the end of the stream, so its reservation lasts until then. */
+    public void expectOneMessage(int id) {
+        InboundStream stream = find(id);
+        if (stream != null) {
+            stream.hasOneMessage = true;
+        }
+    }
+
     /** A scope that ends when the last byte of a stream has been sent; null if that has happened. */
     public @Nullable Scope scopeOf(int id) {
         InboundStream arrival = find(id);
@@ -188,7 +196,7 @@ public final class Http2Intake extends Http2FrameListenerDecorator {
         }
         stream.passes(bytes);
         int consumed = super.onDataRead(context, id, data, padding, isLast);
-        if (isComplete) {
+        if (isLast || (isComplete && !stream.hasOneMessage)) {
             stream.endMessage();
         }
         return consumed;

@@ -18,6 +18,8 @@ final class InboundStream {
     /** Null until a call has begun. */
     @Nullable CallMemory call;
 
+    boolean hasOneMessage;
+
     private final Http2Intake intake;
     private final ClientConnection connection;
     private final Http2ConnectionHandler http2;

@@ -76,7 +76,8 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
             request.belongsTo(limited, stream);
         }
         try {
-            return limited.passOn(next.startCall(limited, headers));
+            ServerCall.Listener<Q> events = limited.passOn(next.startCall(limited, headers));
+            return request == null ? events : request.follow(events);
         } catch (RuntimeException defect) {
             scope.end();
             throw defect;

@@ -1,9 +1,13 @@
 package dev.paxoskv.node.port.grpc;
 
+import dev.paxoskv.node.admission.Http2Intake;
 import dev.paxoskv.node.admission.Ledger;
 import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.api.etcd.PiecewiseMessage;
 import dev.paxoskv.node.scope.Scope;
 import io.grpc.Context;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.ServerCall;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * connection.
  *
  * <p>gRPC keeps what has arrived of a message until it is complete, and lets the client send more. The flow control of HTTP/2
- * does not limit that.
+ * does not limit that. If a call has only one request, gRPC then keeps the decoded message until the client ends its stream, which
+ * a proxy can do much later. So such a request has arrived only then.
  */
 final class IncomingRequest extends ServerStreamTracer {
     static final Context.Key<IncomingRequest> KEY = Context.key("incoming-request");
@@ -24,6 +29,7 @@ final class IncomingRequest extends ServerStreamTracer {
     private final MemoryLimits limits;
     private long arrived;
     private int stream;
+    private boolean isOnlyRequest;
     private Ledger.@Nullable Charge charge;
     private @Nullable LimitedCall<?, ?> call;
     private @Nullable Scope deadline;
@@ -44,8 +50,45 @@ final class IncomingRequest extends ServerStreamTracer {
     void belongsTo(LimitedCall<?, ?> its, int id) {
         stream = id;
         call = its;
-        if (its.getMethodDescriptor().getType().clientSendsOneMessage()) {
+        isOnlyRequest = its.getMethodDescriptor().getType().clientSendsOneMessage();
+        if (isOnlyRequest) {
             startDeadline(its);
+            Http2Intake intake = its.connection().intake();
+            if (intake != null) {
+                intake.expectOneMessage(id);
+            }
+        }
+    }
+
+    /** Returns the listener of the call, through which this object learns when its only request has arrived. */
+    <Q> ServerCall.Listener<Q> follow(ServerCall.Listener<Q> next) {
+        if (!isOnlyRequest) {
+            return next;
+        }
+        return new SimpleForwardingServerCallListener<>(next) {
+            @Override
+            public void onMessage(Q message) {
+                countDecoded(PiecewiseMessage.sizeOf(message));
+                super.onMessage(message);
+            }
+
+            @Override
+            public void onHalfClose() {
+                super.onHalfClose(); // first, because the queue of the request takes over its memory
+                release();
+            }
+        };
+    }
+
+    /** A compressed message has grown. It counts only if the end of its stream has not come with it. */
+    private void countDecoded(long size) {
+        LimitedCall<?, ?> its = call;
+        if (its != null && size > Math.max(arrived, SMALL)) {
+            its.connection().later(() -> {
+                if (deadline != null) {
+                    inboundWireSize(size - arrived);
+                }
+            });
         }
     }
 
@@ -86,7 +129,9 @@ final class IncomingRequest extends ServerStreamTracer {
 
     @Override
     public void inboundMessageRead(int number, long wireSize, long size) {
-        release();
+        if (!isOnlyRequest) {
+            release();
+        }
     }
 
     private void release() {
