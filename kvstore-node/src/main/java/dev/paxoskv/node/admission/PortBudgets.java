@@ -39,14 +39,17 @@ public final class PortBudgets {
     private final Map<CallKind, Budget> calls = new EnumMap<>(CallKind.class);
     private final int lastingCallsOfConnection;
     private final MemoryLimits memory;
-    private volatile long lastDrain = System.nanoTime();
+    private final LongSupplier clock;
+    private volatile long lastDrain;
 
     /** Creates the budgets. Both limits for calls apply to each {@link CallKind} separately. */
     public PortBudgets(int connections, int calls, int lastingCallsOfConnection, MemoryLimits memory) {
-        this(connections, calls, lastingCallsOfConnection, memory, LASTING_OF_PROCESS);
+        this(connections, calls, lastingCallsOfConnection, memory, LASTING_OF_PROCESS, System::nanoTime);
     }
 
-    PortBudgets(int connections, int calls, int lastingCallsOfConnection, MemoryLimits memory, Budget lastingOfNode) {
+    PortBudgets(int connections, int calls, int lastingCallsOfConnection, MemoryLimits memory, Budget lastingOfNode, LongSupplier clock) {
+        this.clock = clock;
+        lastDrain = clock.getAsLong();
         this.lastingOfNode = lastingOfNode;
         long most = Math.min(connections, DescriptorLimit.OF_PORT);
         this.connections = new Budget(most);
@@ -111,7 +114,7 @@ public final class PortBudgets {
      */
     boolean drains(Scope turn) {
         Budget all = Objects.requireNonNull(calls.get(CallKind.SHORT));
-        long now = System.nanoTime();
+        long now = clock.getAsLong();
         boolean starts = (all.left() > all.limit() / 4 || now - lastDrain > DRAIN_NANOS) && turn.take(draining, 1);
         if (starts) {
             lastDrain = now;

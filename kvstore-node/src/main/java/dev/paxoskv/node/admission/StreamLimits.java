@@ -48,8 +48,8 @@ final class StreamLimits {
     /**
      * Lowers the limits of a busy connection of a crowded port, and returns whether what it has sent before should stay in the socket.
      *
-     * <p>The window for its answers can be behind all its calls. So such connections are read to their end one after the other, and
-     * one whose answers use room is always read.
+     * <p>The window for its answers can be behind all its calls. So connections with too many calls are read to their end one
+     * after the other. One that only lacks memory for requests is read while it has unread answers, for which its writes may wait.
      */
     boolean slowsDown() {
         PortBudgets budgets = port;
@@ -61,10 +61,8 @@ final class StreamLimits {
         Ledger requests = memory.requests();
         boolean lacksBytes = requests.isHeldBy(connection) && !requests.admits(connection, Http2Intake.FIRST_WINDOW);
         lower(lacksCalls && queuesCalls, lacksBytes);
-        boolean overdraws =
-                lacksBytes && requests.free() < 0 && !connection.arrivals().haveRoom();
-        return (overdraws || lacksFirstWindows() || (lacksCalls && !obeys && !drains(budgets)))
-                && !memory.answers().ledger().isHeldBy(connection);
+        return (lacksCalls && !obeys && !drains(budgets))
+                || (lacksFirstWindows() && !memory.answers().ledger().isHeldBy(connection));
     }
 
     /** Clients of gRPC queue the calls above the limit. Some others, such as that of the JDK, fail them. */

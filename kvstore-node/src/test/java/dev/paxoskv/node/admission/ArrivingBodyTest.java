@@ -40,6 +40,15 @@ class ArrivingBodyTest {
     }
 
     @Test
+    void onlyALargeBodyWaitsBeforeItIsDecoded() {
+        ArrivingBody large = new ArrivingBody(connection, ClientConnection.NO_STREAM, call, memory, 1 << 20, 4097);
+        large.add(4096, (_, _) -> {});
+        assertThat(large.needsTurn()).isFalse();
+        large.add(1, (_, _) -> {});
+        assertThat(large.needsTurn()).isTrue();
+    }
+
+    @Test
     void aBodyIsNotDecodedIfItsClientLeavesBeforeItsTurn() {
         List<Integer> decoded = new ArrayList<>();
         IntStream.range(0, 20).forEach(i -> {

@@ -109,6 +109,32 @@ class LedgerTest {
     }
 
     @Test
+    void theSmallCallsOfAClientNeitherCountNorWaitForItsLargeOne() {
+        hoard(1, 1, 32 * MB);
+        ledger.claim("other", new Scope()).occupy(24 * MB);
+        hoard(1, 1, 30 * MB);
+        assertThat(holders).contains(new Call(0, 100_000));
+
+        Scope others = new Scope();
+        ledger.claim("third", others).occupy(8 * MB);
+        Call small = new Call(0, 100_000);
+        assertThat(holders).doesNotContain(small);
+        others.end();
+        assertThat(holders).contains(small);
+    }
+
+    @Test
+    void aStreamKeepsItsRoomForAPartOfTheSameSizeWhenAllMemoryIsTaken() {
+        Call stream = new Call(0, MB);
+        while (ledger.claim(new Object(), new Scope()).charge(new Scope()).set(100_000)) {
+            assertThat(ledger.used()).isLessThan(ledger.capacity());
+        }
+
+        assertThat(stream.claim.reserve(MB + 1000, () -> {})).isTrue();
+        assertThat(stream.claim.reserve(2 * MB, () -> {})).isFalse();
+    }
+
+    @Test
     void aStreamKeepsItsRoomForALargerPart() {
         Call stream = new Call(0, 100_000);
         hoard(1, 100, MB);

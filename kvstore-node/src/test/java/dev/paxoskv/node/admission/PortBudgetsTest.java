@@ -6,12 +6,15 @@ import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PortBudgetsTest {
     private final AtomicLong limit = new AtomicLong(800);
     private final Budget ofNode = new Budget(limit::get);
+    private final AtomicLong clock = new AtomicLong();
     private final Scope calls = new Scope();
 
     @Test
@@ -30,7 +33,7 @@ class PortBudgetsTest {
 
     @Test
     void aConnectionAboveTheLimitIsClosedAndDoesNotCount() {
-        Gate port = new Gate(new PortBudgets(1, 1600, 12_000, MemoryLimits.ofPort(), ofNode), new Rejections());
+        Gate port = new Gate(new PortBudgets(1, 1600, 12_000, MemoryLimits.ofPort(), ofNode, clock::get), new Rejections());
         EmbeddedChannel first = new EmbeddedChannel();
         EmbeddedChannel second = new EmbeddedChannel();
         assertThat(port.accept(first)).isTrue();
@@ -42,8 +45,39 @@ class PortBudgetsTest {
         assertThat(port.accept(new EmbeddedChannel())).isTrue();
     }
 
+    @Test
+    void watchesOverHttp1LeaveConnectionsForOtherCalls() {
+        PortBudgets port = new PortBudgets(100, 1600, 12_000, MemoryLimits.ofPort(), ofNode, clock::get);
+
+        assertThat(IntStream.range(0, 100)
+                        .filter(_ -> port.admit(ClientConnection.of(new EmbeddedChannel()), calls, CallKind.WATCH)))
+                .hasSize(95);
+    }
+
+    @Test
+    void theConnectionThatIsDrainedMayTakeMostOfTheCalls() {
+        PortBudgets port = port();
+        assertThat(port.drains(calls)).isTrue();
+
+        assertThat(fillConnection(port, CallKind.SHORT)).isEqualTo(1600 * 8 / 9);
+    }
+
+    @Test
+    void aNearlyFullPortDrainsOneConnectionEachSecond() {
+        PortBudgets port = port();
+        fillConnection(port, CallKind.SHORT);
+        Scope first = new Scope();
+        assertThat(port.drains(first)).as("half of the calls are left").isTrue();
+        fillConnection(port, CallKind.SHORT);
+        first.end();
+
+        assertThat(port.drains(calls)).isFalse();
+        clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(1001));
+        assertThat(port.drains(calls)).isTrue();
+    }
+
     private PortBudgets port() {
-        return new PortBudgets(10_000, 1600, 12_000, MemoryLimits.ofPort(), ofNode);
+        return new PortBudgets(10_000, 1600, 12_000, MemoryLimits.ofPort(), ofNode, clock::get);
     }
 
     private int fillConnection(PortBudgets port, CallKind kind) {

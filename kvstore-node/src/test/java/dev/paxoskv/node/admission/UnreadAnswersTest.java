@@ -71,6 +71,17 @@ class UnreadAnswersTest {
         assertThat(answers.ledger().used()).isZero();
     }
 
+    @Test
+    void theAnswerOfAnExecutedWriteOverdrawsTheMemoryIfItsEstimateWasTooLow() {
+        CallMemory write = call(reader);
+        assertThat(write.reserveAnswer(10_000, () -> {})).isTrue();
+        Ledgers.exhaust(answers.ledger(), new Scope());
+        assertThat(write.countUnread(reader.scope(), MB)).isNull();
+
+        write.correctAnswer(MB);
+        assertThat(write.countUnread(reader.scope(), MB)).isNotNull();
+    }
+
     private CallMemory call(ClientConnection of) {
         return of.beginCall(ClientConnection.NO_STREAM, of.scope(), memory);
     }

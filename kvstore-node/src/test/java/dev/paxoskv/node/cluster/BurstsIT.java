@@ -142,6 +142,16 @@ class BurstsIT {
                 }));
     }
 
+    /** The same with requests and answers that need memory, but fit into the first window of their stream. */
+    @Test
+    void callsOfManyClientsWithValuesOfSomeKilobytes() {
+        List<Client> clients = clients(12);
+        IntFunction<KV> kv = i -> clients.get(i % clients.size()).getKVClient();
+        ByteSequence value = LARGE.substring(0, 6000);
+        allPass(6000, i -> outcome(kv.apply(i).put(SMALL, value)));
+        allPass(12_000, i -> outcome(kv.apply(i).get(SMALL)));
+    }
+
     @Test
     void deletesReturnTheirValuesBesideABystander() {
         List<Client> clients = clients(2);

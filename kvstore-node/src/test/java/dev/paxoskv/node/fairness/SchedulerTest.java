@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SchedulerTest {
     private static final long SECOND = 1_000_000_000L;
@@ -94,6 +96,22 @@ class SchedulerTest {
         add("limited", 5000, 1000);
         add("free", 2048, 1000);
         assertThat(rejected).hasSize(5000 - 2048).containsOnly("limited");
+    }
+
+    @Test
+    void severalClassesWithLimitsLeaveMoreThanAnEqualPartOfTheLane() {
+        List<String> limited = List.of("a", "b", "c");
+        scheduler.follow(limited.stream().map(name -> rule(name, 10, 10, 0)).toList(), now);
+        limited.forEach(name -> add(name, 5000, 1000));
+        add("free", 1500, 1000);
+        assertThat(rejected).doesNotContain("free");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WRITES, 256", "RESERVED, 32", "READS, 512", "LISTS, 1", "EVENTS, 512"})
+    void eachLaneLimitsTheWorkThatHasStarted(Work work, int requests) {
+        assertThat(IntStream.range(0, 1000).filter(_ -> scheduler.lane(work).tryStart(Cost.REQUEST, now)))
+                .hasSize(requests);
     }
 
     private void giveUp(String flow, long interval) {

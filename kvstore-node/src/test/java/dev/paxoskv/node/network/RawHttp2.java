@@ -7,11 +7,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.zip.GZIPOutputStream;
 
 /** An HTTP/2 and gRPC client that can send incomplete requests and leave answers unread. Libraries cannot do this. */
 public final class RawHttp2 implements AutoCloseable {
@@ -67,6 +69,30 @@ public final class RawHttp2 implements AutoCloseable {
         nextStream += 2;
         frame(HEADERS, END_HEADERS, stream, headers.toByteArray());
         return stream;
+    }
+
+    /** Begins a call with a whole message, but does not {@link #end} its stream. Returns the stream. */
+    public int beginWithMessage(String method, byte[] request, boolean compresses) throws IOException {
+        ByteArrayOutputStream headers = new ByteArrayOutputStream();
+        headers.writeBytes(headers(method));
+        header(headers, "grpc-encoding", compresses ? "gzip" : "identity");
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        try (OutputStream encoder = compresses ? new GZIPOutputStream(encoded) : encoded) {
+            encoder.write(request);
+        }
+        byte[] message = message(encoded.toByteArray());
+        message[0] = (byte) (compresses ? 1 : 0);
+
+        int stream = nextStream;
+        nextStream += 2;
+        frame(HEADERS, END_HEADERS, stream, headers.toByteArray());
+        send(stream, 0, message);
+        return stream;
+    }
+
+    /** Tells the server that no more data follows. */
+    public void end(int stream) throws IOException {
+        frame(DATA, END_STREAM, stream, new byte[0]);
     }
 
     /** Sends a complete GET request and returns its stream. */

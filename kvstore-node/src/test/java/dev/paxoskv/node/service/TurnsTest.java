@@ -30,6 +30,7 @@ import dev.paxoskv.node.watch.Watcher;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import dev.paxoskv.node.replica.request.Limit;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
@@ -77,6 +78,43 @@ class TurnsTest {
                 request("", 0).in(client.beginCall(ClientConnection.NO_STREAM, client.scope(), memory)), delete);
 
         assertThat(memory.answers().ledger().used()).isGreaterThan(1 << 20);
+    }
+
+    @Test
+    void aWriteKeepsItsMemoryOfThePortOnlyIfItIsQueued() {
+        MemoryLimits memory = MemoryLimits.ofPort();
+        ClientConnection client = ClientConnection.of(new EmbeddedChannel());
+        store.holdAnswers();
+        for (int i = 0; i < 5; i++) {
+            var _ = turns.write(
+                    request("", 0).in(client.beginCall(ClientConnection.NO_STREAM, client.scope(), memory)),
+                    put("k", 99_999));
+        }
+        assertThat(memory.requests().used()).as("three have started").isEqualTo(200_000);
+
+        store.answer();
+        assertThat(memory.requests().used()).isZero();
+    }
+
+    @Test
+    void aWriteIsRepeatedWhileTheQueueOfTheLogIsFullUntilItsLaneStandsStill() {
+        AtomicLong rejections = new AtomicLong(2);
+        store.beforeWrites(() -> {
+            if (rejections.getAndDecrement() > 0) {
+                throw Limit.LOG_QUEUE.rejection();
+            }
+        });
+        CompletableFuture<Reply> repeated = turns.write(request("", 0), put("k", 1));
+        while (!ticks.isEmpty()) {
+            ticks.remove().run();
+        }
+        assertThat(repeated).isCompleted();
+
+        rejections.set(2);
+        CompletableFuture<Reply> stuck = turns.write(request("", 0), put("k", 1));
+        clock.addAndGet(ReplicaOptions.defaults().requestTimeout().toNanos());
+        ticks.remove().run();
+        assertThat(stuck).isCompletedExceptionally();
     }
 
     @Test

@@ -353,6 +353,33 @@ class ClientLimitsTest {
                 .contains("small");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDecodedRequestCountsUntilItsStreamEnds(boolean isCompressed) throws IOException {
+        byte[] put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("late"))
+                .setValue(ByteString.copyFrom(new byte[60_000]))
+                .build()
+                .toByteArray();
+        try (RawHttp2 proxy = new RawHttp2(etcd.port, 65_535)) {
+            int first = proxy.beginWithMessage("etcdserverpb.KV/Put", put, isCompressed);
+            Await.until("it is counted", Duration.ofMinutes(1), () -> requests.used() >= 60_000);
+            proxy.end(first);
+            assertThat(proxy.awaitsMessage(first)).isTrue();
+            awaitAllReleased();
+
+            for (int i = 1; i < CALLS; i++) {
+                proxy.beginWithMessage("etcdserverpb.KV/Put", put, isCompressed);
+            }
+            Await.until(
+                    "the memory is full",
+                    Duration.ofMinutes(1),
+                    () -> etcd.turns.rejections().total(Limit.REQUEST_BYTES) > 0);
+            assertThat(requests.used()).isBetween(60_000L, requests.capacity());
+        }
+        awaitAllReleased();
+    }
+
     @Test
     void limitsTheTotalMemoryOfIncompleteHeads() throws IOException {
         Scope others = new Scope();
@@ -387,6 +414,8 @@ class ClientLimitsTest {
             attacker.awaitAnswer();
             awaitAllReleased();
             attacker.begin("etcdserverpb.KV/Put"); // without any data
+            attacker.awaitAnswer();
+            attacker.beginWithMessage("etcdserverpb.KV/Put", new byte[0], false); // without the end of the stream
             attacker.awaitAnswer();
         }
         String head = "POST /v3/kv/put HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n{";
