@@ -41,7 +41,7 @@ final class DataDirectory {
     private static final Set<String> OFFLINE_WORK =
             Set.of(HeldMvDirectory.BUILDING, HeldMvDirectory.COMPLETE, HeldMvDirectory.MOVING);
 
-    /** The cache for inner pages; the state store has its own for blocks. */
+    /** MVStore's cache is only needed for inner pages, because the state store has its own for blocks. */
     private static final int MOST_PAGE_CACHE_MEGABYTES = 8;
 
     private DataDirectory() {}

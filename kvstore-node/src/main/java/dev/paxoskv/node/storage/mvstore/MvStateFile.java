@@ -2,9 +2,7 @@ package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.LazyBytes;
-import dev.paxoskv.node.storage.mvstore.chunk.LeafReader;
 import dev.paxoskv.node.storage.versions.StateFile;
-import java.nio.ByteBuffer;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -18,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The blocks of a state, or temporary ones, in a map of the store file. */
 final class MvStateFile implements StateFile {
     private final MVMap<Long, byte[]> blocks;
+    private final BooleanSupplier verified;
     private final MetaMap meta;
     private final long generation;
     private final DamagedState damaged;
@@ -30,6 +29,7 @@ final class MvStateFile implements StateFile {
      * Creates a state file.
      *
      * @param blocks the blocks
+     * @param verified see {@link #isVerified}
      * @param meta the meta map of the store file
      * @param generation the generation of the state, which determines the names of its meta entries
      * @param damaged receives damage
@@ -39,6 +39,7 @@ final class MvStateFile implements StateFile {
      */
     MvStateFile(
             MVMap<Long, byte[]> blocks,
+            BooleanSupplier verified,
             MetaMap meta,
             long generation,
             DamagedState damaged,
@@ -46,6 +47,7 @@ final class MvStateFile implements StateFile {
             Runnable limitMemory,
             IntConsumer pace) {
         this.blocks = blocks;
+        this.verified = verified;
         this.meta = meta;
         this.generation = generation;
         this.damaged = damaged;
@@ -75,16 +77,8 @@ final class MvStateFile implements StateFile {
     }
 
     @Override
-    public @Nullable ByteBuffer borrow(long block) {
-        MVStore.TxCounter used = blocks.getStore().registerVersionUsage();
-        try {
-            ByteBuffer content = LeafReader.value(blocks, block);
-            return content == null ? StateFile.super.borrow(block) : content;
-        } catch (MVStoreException | AssertionError e) {
-            throw unreadable(e);
-        } finally {
-            blocks.getStore().deregisterVersionUsage(used);
-        }
+    public boolean isVerified() {
+        return verified.getAsBoolean();
     }
 
     @Override

@@ -186,7 +186,8 @@ final class StateGenerations {
     }
 
     private MvStateFile stateFile(MVMap<Long, byte[]> blocks, long generation) {
-        return new MvStateFile(blocks, file.meta(), generation, damaged, failure, limitMemory, pace);
+        return new MvStateFile(
+                blocks, file.states()::areBlocksIntact, file.meta(), generation, damaged, failure, limitMemory, pace);
     }
 
     /** Reads all blocks of the current state, to find damage. Thread-safe. */

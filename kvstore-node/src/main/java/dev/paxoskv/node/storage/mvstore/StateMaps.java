@@ -33,6 +33,7 @@ final class StateMaps {
     private static final Pattern NAME = Pattern.compile("(?:" + String.join("|", ALL) + ")(?:\\.(\\d+))?");
 
     private final MVStore store;
+    private volatile boolean blocksIntact = true;
 
     StateMaps(MVStore store) {
         this.store = store;
@@ -53,12 +54,27 @@ final class StateMaps {
      * @param onDamage called when a damaged block is read
      */
     MVMap<Long, byte[]> versions(long generation, Runnable onDamage) {
-        return StoreFile.openMap(store, named(VERSIONS, generation), LongDataType.INSTANCE, new BlockType(onDamage));
+        return StoreFile.openMap(store, named(VERSIONS, generation), LongDataType.INSTANCE, blockType(onDamage));
     }
 
     /** Returns the heads of the blocks. */
     MVMap<Long, byte[]> heads(long generation, Runnable onDamage) {
-        return StoreFile.openMap(store, named(HEADS, generation), LongDataType.INSTANCE, new BlockType(onDamage));
+        return StoreFile.openMap(store, named(HEADS, generation), LongDataType.INSTANCE, blockType(onDamage));
+    }
+
+    private BlockType blockType(Runnable onDamage) {
+        return new BlockType(() -> {
+            blocksIntact = false;
+            onDamage.run();
+        });
+    }
+
+    /**
+     * Whether all blocks and heads that were read from the file had the right checksum. It stays false after a repair, because
+     * readers may still use the damaged state. Thread-safe.
+     */
+    boolean areBlocksIntact() {
+        return blocksIntact;
     }
 
     MVMap<Long, byte[]> sorting(long generation) {

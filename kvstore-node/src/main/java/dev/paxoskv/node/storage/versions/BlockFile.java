@@ -2,8 +2,6 @@ package dev.paxoskv.node.storage.versions;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.storage.versions.index.StoredVersion;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The blocks of a state on disk, each with its {@linkplain BlockHead head}. A start builds the index from the heads, so it
  * reads no values.
  *
- * <p>One thread writes; {@link #get}, {@link #borrow} and {@link #damaged} are thread-safe.
+ * <p>One thread writes; {@link #get} and {@link #damaged} are thread-safe.
  */
 public final class BlockFile {
     private final StateFile blocks;
@@ -42,20 +40,8 @@ public final class BlockFile {
      *
      * @throws DamagedStateException if it is damaged
      */
-    @SuppressWarnings("ByteBufferBackingArray") // with its offset
     byte @Nullable [] get(long block) {
-        ByteBuffer content = borrow(block);
-        if (content == null) {
-            return null;
-        }
-        byte[] array = content.array();
-        int from = content.arrayOffset();
-        return content.limit() == array.length ? array : Arrays.copyOfRange(array, from, from + content.limit());
-    }
-
-    /** The same without a copy: the content is valid until this thread reads the next block. */
-    @Nullable ByteBuffer borrow(long block) {
-        ByteBuffer content = blocks.borrow(block);
+        byte[] content = blocks.get(block);
         if (content != null && !BlockFormat.isIntact(content, block, blocks.isVerified())) {
             throw damaged("the block of changes from " + block + " on is damaged");
         }
@@ -74,7 +60,7 @@ public final class BlockFile {
     /** Returns the head of a block. */
     byte[] head(long block) {
         byte[] head = heads.get(block);
-        if (head == null || !BlockFormat.isIntact(head, block) || BlockFormat.count(head) == 0) {
+        if (head == null || !BlockFormat.isIntact(head, block, heads.isVerified()) || BlockFormat.count(head) == 0) {
             throw damaged("the head of the block of changes from " + block + " on is missing or damaged");
         }
         return head;

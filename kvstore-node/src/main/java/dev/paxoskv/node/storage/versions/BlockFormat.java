@@ -122,22 +122,9 @@ public final class BlockFormat {
         return block.length >= HEADER_BYTES && intAt(block, 0) == checksum(block);
     }
 
-    /** Returns whether a block is intact and is the expected one. */
-    static boolean isIntact(byte[] block, long firstChange) {
-        return isIntact(block) && firstChange(block) == firstChange;
-    }
-
-    /** The same for a block that fills a buffer. It skips the checksum if that is already verified. */
-    static boolean isIntact(ByteBuffer block, long firstChange, boolean verified) {
-        if (block.limit() < HEADER_BYTES || block.getLong(2 * Integer.BYTES) != firstChange) {
-            return false;
-        }
-        if (verified) {
-            return true;
-        }
-        CRC32C crc = new CRC32C();
-        LongChecksums.update(crc, block.slice(Integer.BYTES, block.limit() - Integer.BYTES));
-        return block.getInt(0) == (int) crc.getValue();
+    /** Returns whether a block is intact and is the expected one. It skips the checksum if that is already verified. */
+    static boolean isIntact(byte[] block, long firstChange, boolean verified) {
+        return block.length >= HEADER_BYTES && firstChange(block) == firstChange && (verified || isIntact(block));
     }
 
     static int count(byte[] block) {

@@ -114,8 +114,8 @@ final class Blocks {
         }
         Block block = searched.get(index);
         T cached = cache.read(block, reader);
-        ByteBuffer content = cached == null ? file.borrow(block.firstChange()) : null;
-        return content == null ? cached : reader.apply(content);
+        byte[] content = cached == null ? file.get(block.firstChange()) : null;
+        return content == null ? cached : reader.apply(ByteBuffer.wrap(content));
     }
 
     /** Returns the version that a published change wrote, or null if no block has it. */

@@ -25,7 +25,7 @@ class BlockFormatTest {
                 versions.add(new StoredVersion(change, bytes(), version()));
             }
             byte[] block = BlockFormat.encode(versions);
-            assertThat(BlockFormat.isIntact(block, 1)).isTrue();
+            assertThat(BlockFormat.isIntact(block, 1, false)).isTrue();
             assertThat(BlockFormat.count(block)).isEqualTo(versions.size());
             for (int i = 0; i < versions.size(); i++) {
                 StoredVersion decoded = BlockFormat.stored(block, i);

@@ -23,6 +23,12 @@ public class DiskFileStore extends RandomAccessStore {
     /** MVStore measures the size of a chunk in such blocks. */
     private static final int BLOCK_BYTES = 4096;
 
+    /** Holds the page of any block that has more than one version. */
+    private static final int PAGE_BUFFER_BYTES = 24 << 10;
+
+    private static final ThreadLocal<ByteBuffer> PAGE_BUFFER =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocate(PAGE_BUFFER_BYTES));
+
     private final String path;
     private final Disk disk;
     private final Disk.File file;
@@ -40,30 +46,17 @@ public class DiskFileStore extends RandomAccessStore {
         setSize(file.size());
     }
 
+    /** Reads a page of a chunk into a buffer that the thread reuses. So the data types of all maps must copy what they read. */
     @Override
     public ByteBuffer readFully(@Nullable SFChunk chunk, long position, int length) {
-        return read(position, length);
+        return chunk == null || length > PAGE_BUFFER_BYTES
+                ? read(position, length)
+                : read(position, PAGE_BUFFER.get().clear().limit(length));
     }
 
     /** Reads this number of bytes at a position. */
     final ByteBuffer read(long position, int length) {
         return read(position, ByteBuffer.allocate(length));
-    }
-
-    /**
-     * Reads from the start of a page up to the limit of a buffer, or to the end of its chunk. Returns false, and reads nothing,
-     * if the chunk may not be in the file yet.
-     */
-    final boolean readSavedPage(long page, ByteBuffer into) {
-        SFChunk written = lastChunk;
-        SFChunk chunk = getChunks().get(DataUtils.getPageChunkId(page));
-        if (chunk == null || written == null || chunk.version > written.version || chunk.buffer != null) {
-            return false;
-        }
-        int offset = DataUtils.getPageOffset(page);
-        into.limit(Math.clamp((long) chunk.len * BLOCK_BYTES - offset, 0, into.limit()));
-        read(chunk.block * BLOCK_BYTES + offset, into);
-        return true;
     }
 
     private ByteBuffer read(long position, ByteBuffer into) {
