@@ -47,7 +47,13 @@ public final class PortBudgets {
         this(connections, calls, lastingCallsOfConnection, memory, LASTING_OF_PROCESS, System::nanoTime);
     }
 
-    PortBudgets(int connections, int calls, int lastingCallsOfConnection, MemoryLimits memory, Budget lastingOfNode, LongSupplier clock) {
+    PortBudgets(
+            int connections,
+            int calls,
+            int lastingCallsOfConnection,
+            MemoryLimits memory,
+            Budget lastingOfNode,
+            LongSupplier clock) {
         this.clock = clock;
         lastDrain = clock.getAsLong();
         this.lastingOfNode = lastingOfNode;

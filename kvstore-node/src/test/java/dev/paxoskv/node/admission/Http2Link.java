@@ -75,7 +75,8 @@ final class Http2Link {
 
     /** Begins a request with these names and values of headers, and returns its stream. */
     int head(String... fields) {
-        Http2Headers headers = new DefaultHttp2Headers().method("POST").scheme("http").path("/");
+        Http2Headers headers =
+                new DefaultHttp2Headers().method("POST").scheme("http").path("/");
         for (int i = 0; i < fields.length; i += 2) {
             headers.add(fields[i], fields[i + 1]);
         }

@@ -33,7 +33,8 @@ class PortBudgetsTest {
 
     @Test
     void aConnectionAboveTheLimitIsClosedAndDoesNotCount() {
-        Gate port = new Gate(new PortBudgets(1, 1600, 12_000, MemoryLimits.ofPort(), ofNode, clock::get), new Rejections());
+        Gate port =
+                new Gate(new PortBudgets(1, 1600, 12_000, MemoryLimits.ofPort(), ofNode, clock::get), new Rejections());
         EmbeddedChannel first = new EmbeddedChannel();
         EmbeddedChannel second = new EmbeddedChannel();
         assertThat(port.accept(first)).isTrue();

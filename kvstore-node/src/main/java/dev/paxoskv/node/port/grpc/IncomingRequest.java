@@ -117,8 +117,8 @@ final class IncomingRequest extends ServerStreamTracer {
     }
 
     private Status tooSlow() {
-        return Status.DEADLINE_EXCEEDED.withDescription(
-                "the request did not arrive completely within " + limits.arrival().toSeconds() + " seconds");
+        return Status.DEADLINE_EXCEEDED.withDescription("the request did not arrive completely within "
+                + limits.arrival().toSeconds() + " seconds");
     }
 
     private void reject(LimitedCall<?, ?> its, Status why) {
