@@ -38,6 +38,16 @@ public final class CallMemory {
     }
 
     /**
+     * Whether the request must be rejected rather than wait for the memory of its answer. Such a request is in no queue, so only
+     * this check limits the memory of all of them.
+     */
+    public boolean cannotWaitFor(long answerBytes) {
+        return UnreadAnswers.isLarge(answerBytes)
+                && memory.answers().ledger().waits().waiting() > 0
+                && memory.requests().used() > memory.requests().capacity();
+    }
+
+    /**
      * Reserves memory for the answer or its next part, and returns whether it is free now.
      *
      * @param retry otherwise runs on the event loop when it is, unless the call has ended; it must reserve again

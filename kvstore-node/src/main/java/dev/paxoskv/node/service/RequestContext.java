@@ -306,6 +306,11 @@ public final class RequestContext {
         }
     }
 
+    /** See {@link CallMemory#cannotWaitFor}. */
+    boolean cannotWaitFor(long answerBytes) {
+        return memory != null && memory.cannotWaitFor(answerBytes);
+    }
+
     /** See {@link CallMemory#reserveAnswer}. */
     boolean reserveAnswer(long bytes, Runnable granted) {
         return memory == null || memory.reserveAnswer(bytes, granted);

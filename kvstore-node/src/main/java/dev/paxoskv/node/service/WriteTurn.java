@@ -50,6 +50,9 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
 
     private boolean hasReply;
 
+    /** Whether it has waited for the memory of its answer, and got it. */
+    private boolean hasRoom;
+
     private WriteTurn(
             Turns turns,
             Work work,
@@ -72,6 +75,7 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
         command = first.command;
         answer = first.answer;
         isHeld = true;
+        hasRoom = true;
         estimateAnswer();
     }
 
@@ -166,6 +170,11 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
     }
 
     private void proposeWithRoom() {
+        if (!hasRoom && request.cannotWaitFor(returned)) {
+            turns.end(this, Lane.FAILED, 0);
+            reject(Limit.REQUEST_BYTES.rejection());
+            return;
+        }
         if (returned > 0 && !request.reserveAnswer(returned, this::continueWithRoom)) {
             holdRequest(request.await(answer));
             turns.end(this, Lane.FAILED, 0);

@@ -129,14 +129,14 @@ class Http2IntakeTest {
     void waitingRequestsLeaveTheWindowOfTheirConnectionOpen() {
         Http2Link vertx = new Http2Link(port, false);
         Ledgers.occupy(requests, others);
-        for (int i = 0; i < 40; i++) {
-            send(vertx, 1, 100_000, TYPE, GRPC);
-        }
-        int small = vertx.head(TYPE, GRPC);
-        vertx.body(small, 100, true);
-        for (int i = 0; i < 10; i++) {
+        send(vertx, 900, 20_000, TYPE, GRPC);
+        for (int i = 0; i < 20; i++) {
             vertx.roundTrip();
         }
+        vertx.complete.clear();
+        int small = vertx.head(TYPE, GRPC);
+        vertx.body(small, 100, true);
+        vertx.toServer();
 
         assertThat(vertx.complete).containsExactly(small);
     }

@@ -3,7 +3,9 @@ package dev.paxoskv.node.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.admission.ClientConnection;
+import dev.paxoskv.node.admission.Ledgers;
 import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.feature.FeatureLevel;
@@ -14,6 +16,7 @@ import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.peers.RenewalBackup;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -94,6 +97,32 @@ class TurnsTest {
 
         store.answer();
         assertThat(memory.requests().used()).isZero();
+    }
+
+    @Test
+    void writesWaitForTheMemoryOfTheirAnswersOnlyWhileThePortCanHoldThem() {
+        store.write(put("k", 10_000)).join();
+        MemoryLimits memory = new MemoryLimits(() -> 100_000, MemoryLimits.ARRIVAL, new UnreadAnswers());
+        EmbeddedChannel channel = new EmbeddedChannel();
+        ClientConnection client = ClientConnection.of(channel);
+        Scope slowReaders = new Scope();
+        Ledgers.occupy(memory.answers().ledger(), slowReaders);
+        long before = store.status().revision();
+        Operation swap = new Operation.Txn(
+                List.of(),
+                List.of(Operation.Range.of(bytes("k")), Operation.Put.of(bytes("w"), new byte[9000])),
+                List.of());
+
+        List<CompletableFuture<Reply>> writes = IntStream.range(0, 30)
+                .mapToObj(_ -> turns.write(
+                        request("", 0).in(client.beginCall(ClientConnection.NO_STREAM, client.scope(), memory)), swap))
+                .toList();
+        assertThat(writes.subList(0, 22)).noneMatch(CompletableFuture::isDone);
+        assertThat(writes.subList(22, 30)).allMatch(CompletableFuture::isCompletedExceptionally);
+
+        slowReaders.end();
+        channel.runPendingTasks();
+        assertThat(store.status().revision() - before).isEqualTo(22);
     }
 
     @Test
