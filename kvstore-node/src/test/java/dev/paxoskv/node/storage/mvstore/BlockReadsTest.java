@@ -9,6 +9,7 @@ import dev.paxoskv.node.storage.mvstore.disk.Disk;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Random;
 import org.h2.mvstore.MVMap;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +60,7 @@ class BlockReadsTest {
     private long scan() {
         long bytes = 0;
         for (long i = 0; i < BLOCKS; i++) {
-            bytes += map.get(i * 611 % BLOCKS).length;
+            bytes += Objects.requireNonNull(map.get(i * 611 % BLOCKS)).length;
         }
         return bytes;
     }
@@ -88,7 +89,7 @@ class BlockReadsTest {
         save();
         byte[][] read = new byte[22][];
         for (int key = 0; key < read.length; key++) {
-            read[key] = map.get((long) key);
+            read[key] = Objects.requireNonNull(map.get((long) key));
         }
         for (int key = 0; key < read.length; key++) {
             assertThat(read[key]).isEqualTo(content(key, 1 << key));
