@@ -2,6 +2,7 @@ package dev.paxoskv.node.storage.mvstore;
 
 import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.node.paxos.PaxosNode;
+import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChildJvm {
     private ChildJvm() {}
 
-    /** Returns the command line for this main class, which uses the storage. */
+    /** Returns the command line for this main class, which uses the storage and the reference store. */
     static List<String> command(List<String> options, Class<?> main, String... arguments) {
-        return command(List.of(MvStoreEngine.class, MVStore.class), options, main, arguments);
+        return command(List.of(MvStoreEngine.class, MVStore.class, MemoryStateStore.class), options, main, arguments);
     }
 
     /** Returns the command line for this main class, with the core, the client and the modules of the given classes. */
