@@ -11,6 +11,8 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.paxos.standing.Exclusion;
+import dev.paxoskv.node.paxos.standing.Verdict;
+import dev.paxoskv.node.replica.DetailCode;
 import dev.paxoskv.node.replica.LogService;
 import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore;
@@ -74,6 +76,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     private RequestException.@Nullable Kind failure;
     private boolean led = true;
     private boolean catchingUp;
+    private @Nullable DetailCode detailCode;
     private NodeStatus.State state = NodeStatus.State.SERVING;
     private SpaceStatus space = SpaceStatus.UNLIMITED;
     private volatile @Nullable AuthState oldUsers;
@@ -198,6 +201,11 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     /** Rejects the later writes that do not wait while a node catches up. */
     public synchronized void catchUp() {
         catchingUp = true;
+    }
+
+    /** Changes only the status. */
+    public synchronized void report(@Nullable DetailCode code) {
+        detailCode = code;
     }
 
     @Override
@@ -354,24 +362,26 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     public synchronized NodeStatus status() {
         Ballot leader = led ? new Ballot(ROUND, MEMBER) : Ballot.ZERO;
         return new NodeStatus(
-                        state,
-                        "",
-                        MEMBER,
-                        only.name(),
-                        Optional.of(new Genesis(CLUSTER, 1, new Configuration(1, List.of(only)))),
-                        led ? Effect.Role.LEADER : Effect.Role.FOLLOWER,
-                        leader,
-                        new Ballot(ROUND, MEMBER),
-                        slot,
-                        slot,
-                        machine.view().revision(),
-                        List.of(only),
-                        state != NodeStatus.State.STARTING,
-                        0,
-                        0,
-                        20480,
-                        space)
-                .withFence(machine.view().fence());
+                state,
+                "",
+                MEMBER,
+                only.name(),
+                Optional.of(new Genesis(CLUSTER, 1, new Configuration(1, List.of(only)))),
+                led ? Effect.Role.LEADER : Effect.Role.FOLLOWER,
+                leader,
+                new Ballot(ROUND, MEMBER),
+                slot,
+                slot,
+                machine.view().revision(),
+                List.of(only),
+                state != NodeStatus.State.STARTING,
+                0,
+                0,
+                20480,
+                space,
+                Verdict.IN,
+                machine.view().fence(),
+                detailCode);
     }
 
     @Override

@@ -32,7 +32,11 @@ final class WriteRetries {
 
     /** Whether the call is a write of etcd's Go client. */
     static boolean applyTo(MethodDescriptor<?, ?> method, Metadata headers) {
-        return WRITES.contains(method.getFullMethodName()) && headers.containsKey(CLIENT_VERSION);
+        return WRITES.contains(method.getFullMethodName()) && isGoClient(headers);
+    }
+
+    static boolean isGoClient(Metadata headers) {
+        return headers.containsKey(CLIENT_VERSION);
     }
 
     /** Returns the status with which such a call ends. */
