@@ -40,6 +40,31 @@ class ArrivingBodyTest {
     }
 
     @Test
+    void aBodyKeepsItsRoomWhileItsClientSendsFourKibInTwoSeconds() {
+        channel.freezeTime();
+        ArrivingBody slow = new ArrivingBody(connection, ClientConnection.NO_STREAM, call, memory, 1 << 20, 200_000);
+        slow.add(5000, (_, _) -> {});
+        List<Long> used = new ArrayList<>();
+        for (int bytes : List.of(4096, 4096, 4095)) {
+            slow.add(bytes, (_, _) -> {});
+            channel.advanceTimeBy(2, TimeUnit.SECONDS);
+            channel.runPendingTasks();
+            used.add(budget.used());
+        }
+        assertThat(used).containsExactly(200_000L, 200_000L, 5000L + 4096 + 4096 + 4095);
+    }
+
+    @Test
+    void theFirstFourKibOfABodyAreReadWithoutRoom() {
+        Ledgers.occupy(budget, new Scope());
+        ArrivingBody chunked = new ArrivingBody(connection, ClientConnection.NO_STREAM, call, memory, 1 << 20, -1);
+        chunked.add(4096, (_, _) -> {});
+        assertThat(channel.config().isAutoRead()).isTrue();
+        chunked.add(1, (_, _) -> {});
+        assertThat(channel.config().isAutoRead()).isFalse();
+    }
+
+    @Test
     void onlyALargeBodyWaitsBeforeItIsDecoded() {
         ArrivingBody large = new ArrivingBody(connection, ClientConnection.NO_STREAM, call, memory, 1 << 20, 4097);
         large.add(4096, (_, _) -> {});

@@ -18,6 +18,7 @@ class Http2IntakeTest {
     private static final int MEMORY = 4 << 20;
     private static final int CALLS = 3000;
     private static final String TYPE = "content-type";
+    private static final String LENGTH = "content-length";
     private static final String GRPC = "application/grpc";
 
     private final MemoryLimits memory =
@@ -122,6 +123,59 @@ class Http2IntakeTest {
         link.toServer();
 
         assertThat(link.complete).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1024, 0", "1025, 1"})
+    void onlyALargeRequestWaitsForMemory(String length, int waiting) {
+        Ledgers.occupy(requests, others);
+        link.part(link.head(LENGTH, length), 500, false);
+        link.toServer();
+
+        assertThat(requests.waits().waiting()).isEqualTo(waiting);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65535, 1, 0", "65536, 0, 1"})
+    void aRequestThatFitsInItsFirstWindowStopsWaitingWhenItHasArrived(int bytes, int complete, int waiting) {
+        link.widen(MEMORY);
+        Ledgers.occupy(requests, others);
+        send(link, 1, bytes, TYPE, GRPC);
+
+        assertThat(link.complete).hasSize(complete);
+        assertThat(requests.waits().waiting()).isEqualTo(waiting);
+    }
+
+    /** The smaller first window makes the windows of both streams negative. */
+    @Test
+    void aRequestWithAReservationContinuesWhenAWaitingOneShrinksTheFirstWindow() {
+        link.widen(MEMORY);
+        int reserved = link.head(LENGTH, "20000");
+        link.part(reserved, 10_000, false);
+        link.toServer();
+        Ledgers.occupy(requests, others);
+        int waiting = link.head(LENGTH, "20000");
+        link.part(waiting, 10_000, false);
+        link.roundTrip();
+        assertThat(link.firstWindow()).isEqualTo(Http2Intake.SMALL);
+
+        link.part(reserved, 10_000, true);
+        link.part(waiting, 10_000, true);
+        link.roundTrip();
+        link.roundTrip();
+        assertThat(link.complete).containsExactly(reserved);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWindowOfAConnectionGrowsWithItsTrafficUnlessMemoryIsExhausted(boolean isExhausted) {
+        if (isExhausted) {
+            Ledgers.exhaust(requests, others);
+        }
+        send(link, 1, 60_000, TYPE, GRPC);
+        link.toClient();
+
+        assertThat(link.connectionWindow() > Http2Intake.FIRST_WINDOW).isEqualTo(!isExhausted);
     }
 
     /** Vert.x refills the window of a connection only for consumed bytes. */

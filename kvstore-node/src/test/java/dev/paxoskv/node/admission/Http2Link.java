@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Netty's HTTP/2 client, connected in memory to a server with an {@link Http2Intake}. The test moves the bytes and the server's
- * clock. The server counts each call in the budgets of its port, and never answers.
+ * clock. The server counts each call in the budgets of its port, and answers only when the test says so.
  */
 final class Http2Link {
     static final int USUAL_STREAMS = 1024;
@@ -43,6 +43,7 @@ final class Http2Link {
     private final Http2ConnectionHandler client;
     private final PortBudgets port;
     private int nextStream = 1;
+    private int answered;
 
     /** @param refills see {@link Http2Intake#Http2Intake} */
     Http2Link(PortBudgets port, boolean refills) {
@@ -91,8 +92,27 @@ final class Http2Link {
         ByteBuf body = bytes == 0
                 ? Unpooled.EMPTY_BUFFER
                 : Unpooled.buffer().writeByte(0).writeInt(bytes - 5).writeZero(bytes - 5);
-        var _ = client.encoder().writeData(context(), stream, body, 0, isLast, clientChannel.newPromise());
+        write(stream, body, isLast);
+    }
+
+    /** Sends the next bytes of a body that has a {@code Content-Length}, as far as the windows allow it. */
+    void part(int stream, int bytes, boolean isLast) {
+        write(stream, Unpooled.buffer().writeZero(bytes), isLast);
+    }
+
+    private void write(int stream, ByteBuf data, boolean isLast) {
+        var _ = client.encoder().writeData(context(), stream, data, 0, isLast, clientChannel.newPromise());
         clientChannel.flush();
+    }
+
+    /** Answers the oldest open calls, and passes that to the client. */
+    void answer(int calls) {
+        ChannelHandlerContext context = Objects.requireNonNull(connection.http2());
+        Http2Headers ok = new DefaultHttp2Headers().status("200");
+        for (int i = 0; i < calls; i++) {
+            var _ = server.encoder().writeHeaders(context, begun.get(answered++), ok, 0, true, context.newPromise());
+        }
+        toClient();
     }
 
     private ChannelHandlerContext context() {
@@ -133,6 +153,16 @@ final class Http2Link {
     /** The limit for streams that the client knows. */
     int streams() {
         return client.connection().local().maxActiveStreams();
+    }
+
+    /** Lets the client open any number of streams, until the server announces another limit. */
+    void ignoreStreamLimit() {
+        client.connection().local().maxActiveStreams(Integer.MAX_VALUE);
+    }
+
+    /** What the client may still send on all streams together. */
+    int connectionWindow() {
+        return client.encoder().flowController().windowSize(client.connection().connectionStream());
     }
 
     /** The window that the client assumes for a new stream. */

@@ -68,6 +68,29 @@ class LedgerTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"8, true", "15, false"})
+    void theBytesOfALostReservationMakeWayIfTheSparePoolHasSpace(int arrived, boolean makeWay) {
+        ledger.claim("other", new Scope()).occupy(20 * MB);
+        Call silent = new Call("silent", 24 * MB);
+        assertThat(silent.claim.charge(silent.scope).set((long) arrived * MB)).isTrue();
+        Call next = new Call("next", 30 * MB);
+        assertThat(holders).doesNotContain(next);
+
+        silent.claim.revoke();
+        assertThat(holders.contains(next)).isEqualTo(makeWay);
+    }
+
+    @Test
+    void waitingClientsTakeTurnsAndTheCallsOfEachKeepTheirOrder() {
+        Scope others = new Scope();
+        Ledgers.occupy(ledger, others);
+        List<Call> busy = List.of(new Call("busy", MB), new Call("busy", MB), new Call("busy", MB));
+        Call late = new Call("late", MB);
+        others.end();
+        assertThat(holders).containsExactly(busy.get(0), late, busy.get(1), busy.get(2));
+    }
+
     @Test
     void oneClientCanUseThreeQuartersAndStillMakeSmallCalls() {
         hoard(1, 100, MB);

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.scope.Scope;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class UnreadAnswersTest {
@@ -51,6 +54,29 @@ class UnreadAnswersTest {
         pass(11);
         channel.runPendingTasks();
         assertThat(aborted).hasValue(1);
+    }
+
+    @Test
+    void theLargestStalledAnswersEndFirst() {
+        List<Integer> aborted = new ArrayList<>();
+        IntStream.rangeClosed(1, 20).map(i -> i * 10_000).forEach(bytes -> {
+            CallMemory stream = call(reader);
+            stream.abortWith(() -> aborted.add(bytes));
+            assertThat(stream.reserveAnswer(bytes, () -> {})).isTrue();
+            assertThat(stream.countUnread(reader.scope(), bytes)).isNotNull();
+        });
+        Ledgers.occupy(answers.ledger(), new Scope());
+        assertThat(call(reader).reserveAnswer(800_000, () -> {})).isFalse();
+        pass(11);
+        channel.runPendingTasks();
+        assertThat(aborted).containsExactly(200_000, 190_000, 180_000, 170_000, 160_000);
+    }
+
+    @Test
+    void onlyALargeAnswerWaitsForMemory() {
+        Ledgers.occupy(answers.ledger(), new Scope());
+        assertThat(call(reader).reserveAnswer(4096, () -> {})).isTrue();
+        assertThat(call(reader).reserveAnswer(4097, () -> {})).isFalse();
     }
 
     @Test

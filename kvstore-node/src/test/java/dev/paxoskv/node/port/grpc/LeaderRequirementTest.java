@@ -56,29 +56,10 @@ class LeaderRequirementTest {
         StringBuilder outcome = new StringBuilder();
         Metadata headers = new Metadata();
         headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), Boolean.toString(needsLeader));
-        ServerCall<Q, A> call = new ServerCall<>() {
-            @Override
-            public void request(int messages) {}
-
-            @Override
-            public void sendHeaders(Metadata sent) {}
-
-            @Override
-            public void sendMessage(A message) {}
-
+        ServerCall<Q, A> call = new StubCall<>(method) {
             @Override
             public void close(Status status, Metadata trailers) {
                 outcome.append(status.getDescription());
-            }
-
-            @Override
-            public boolean isCancelled() {
-                return false;
-            }
-
-            @Override
-            public MethodDescriptor<Q, A> getMethodDescriptor() {
-                return method;
             }
         };
         requirement.interceptCall(call, headers, (_, _) -> {
