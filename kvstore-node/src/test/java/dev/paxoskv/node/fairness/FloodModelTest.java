@@ -93,6 +93,22 @@ class FloodModelTest {
     }
 
     @Test
+    void twoFloodedMembersGetSimilarPartsOfTheLogWhicheverCameFirst() {
+        for (int seed = 0; seed < 5; seed++) {
+            LogModel log = new LogModel(seed);
+            log.roundTrip = 10 * MILLI;
+            Client early = log.client(0, LARGE).floods(256);
+            log.run(5);
+            Client late = log.client(1, LARGE).floods(256);
+            log.run(20);
+            log.run(5);
+
+            int percentOfLate = 100 * late.done() / (early.done() + late.done());
+            assertThat(percentOfLate).as("seed %d", seed).isBetween(35, 65);
+        }
+    }
+
+    @Test
     void theQueueShrinksWhenTheHardwareBecomesFast() {
         LogModel log = new LogModel(1);
         log.roundTrip = 100 * MILLI;

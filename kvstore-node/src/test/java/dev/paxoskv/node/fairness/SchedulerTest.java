@@ -17,6 +17,7 @@ class SchedulerTest {
 
     private final Scheduler<String> scheduler = new Scheduler<>(2 << 20, 1, SECOND, 0);
     private final Lane<String> lane = scheduler.lane(Work.LISTS);
+    private final Lane<String> writes = scheduler.lane(Work.WRITES);
     private final List<String> rejected = new ArrayList<>();
     private long now;
 
@@ -53,6 +54,17 @@ class SchedulerTest {
         }
 
         assertThat(served).contains("large");
+    }
+
+    @Test
+    void aFlowThatWasIdleGetsItsShareAndNoMore() {
+        add("returning", 1, 1000);
+        add("busy", 200, 1000);
+        serve(100);
+
+        add("returning", 100, 1000);
+
+        assertThat(Collections.frequency(serve(20), "returning")).isBetween(9, 11);
     }
 
     @Test
@@ -114,6 +126,48 @@ class SchedulerTest {
                 .hasSize(requests);
     }
 
+    @ParameterizedTest
+    @CsvSource({"20000, 27", "1000000, 8"})
+    void fewerReadsRunAfterLargeAnswersButAtLeastEight(long answerBytes, int running) {
+        Lane<String> reads = scheduler.lane(Work.READS);
+        for (int i = 0; i < 100; i++) {
+            reads.tryStart(Cost.REQUEST, now);
+            reads.ended(Cost.REQUEST, answerBytes - Cost.REQUEST, now, now);
+        }
+
+        assertThat(IntStream.range(0, 1000).filter(_ -> reads.tryStart(Cost.REQUEST, now)))
+                .hasSize(running);
+    }
+
+    @Test
+    void onlyAFewSmallWritesPassAFullWindowInEachRound() {
+        writes.tryStart(10 << 20, now);
+        assertThat(IntStream.range(0, 100).filter(i -> smallWritePasses("first" + i)))
+                .hasSize(32);
+
+        writes.ended(Cost.REQUEST, 0, now, now);
+
+        assertThat(IntStream.range(0, 100).filter(i -> smallWritePasses("second" + i)))
+                .hasSize(32);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void aSmallWritePassesAFullWindowOnlyIfItsFlowHasNoOtherWaiting(int waiting, boolean passes) {
+        writes.tryStart(10 << 20, now);
+        IntStream.range(0, 32).forEach(i -> smallWritePasses("other" + i));
+        assertThat(IntStream.range(0, waiting)).noneMatch(_ -> smallWritePasses("own"));
+
+        writes.ended(Cost.REQUEST, 0, now, now); // the next round begins
+
+        assertThat(writes.hasNext(now)).isEqualTo(passes);
+    }
+
+    private boolean smallWritePasses(String flow) {
+        writes.add(new Ticket<>(flow, "", Cost.REQUEST, 0, true), new FlowId(flow, "", ""), now, rejected::add);
+        return writes.next(now) != null;
+    }
+
     private void giveUp(String flow, long interval) {
         for (int i = 0; i < 20; i++) {
             Ticket<String> ticket = new Ticket<>(flow, "", 1000, 0, true);
@@ -141,6 +195,20 @@ class SchedulerTest {
     }
 
     @Test
+    void onlyAClassWithLimitsIsRejectedAfterTheTimeoutWhileTheLaneAdvances() {
+        scheduler.follow(List.of(rule("limited", 10, 10, 0), rule("free", 10, 0, 0)), now);
+        add("limited", 100, 1000);
+        add("free", 100, 1000);
+        pass(SECOND);
+        serve(10);
+        assertThat(rejected).isEmpty();
+
+        pass(SECOND); // lists wait for twice the timeout
+
+        assertThat(rejected).hasSize(95).containsOnly("limited");
+    }
+
+    @Test
     void aStreamWaitsForTheBytesThatItsClassOwesUntilTheClassIsRemoved() {
         scheduler.follow(List.of(rule("limited", 10, 0, 1000)), now);
         FlowId flow = new FlowId("limited", "", "");
@@ -160,7 +228,6 @@ class SchedulerTest {
         scheduler.follow(List.of(rule("limited", 10, 10, 0)), now);
         add("limited", 100, 1000);
         serve(100);
-        Lane<String> writes = scheduler.lane(Work.WRITES);
         writes.add(new Ticket<>("write", "", 1000, 0, true), new FlowId("limited", "", ""), now, rejected::add);
         assertThat(writes.next(now)).isNull();
         for (int i = 0; i < 21; i++) {

@@ -29,12 +29,15 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.RequestClass;
 import dev.paxoskv.node.statemachine.command.RequestId;
 import dev.paxoskv.node.watch.KeyChange;
+import dev.paxoskv.node.watch.SteppedWatches;
 import dev.paxoskv.node.watch.WatchRequest;
 import dev.paxoskv.node.watch.Watcher;
+import dev.paxoskv.node.watch.Watches;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -77,8 +80,7 @@ class TurnsTest {
         ClientConnection client = ClientConnection.of(new EmbeddedChannel());
         store.holdAnswers();
 
-        var _ = turns.write(
-                request("", 0).in(client.beginCall(ClientConnection.NO_STREAM, client.scope(), memory)), delete);
+        var _ = turns.write(call(client, memory), delete);
 
         assertThat(memory.answers().ledger().used()).isGreaterThan(1 << 20);
     }
@@ -89,14 +91,54 @@ class TurnsTest {
         ClientConnection client = ClientConnection.of(new EmbeddedChannel());
         store.holdAnswers();
         for (int i = 0; i < 5; i++) {
-            var _ = turns.write(
-                    request("", 0).in(client.beginCall(ClientConnection.NO_STREAM, client.scope(), memory)),
-                    put("k", 99_999));
+            var _ = turns.write(call(client, memory), put("k", 99_999));
         }
         assertThat(memory.requests().used()).as("three have started").isEqualTo(200_000);
 
         store.answer();
         assertThat(memory.requests().used()).isZero();
+    }
+
+    /** Otherwise a class that waits for its rate would stop the port from reading the requests of others. */
+    @ParameterizedTest
+    @CsvSource({"limited, 0", "another, 100007"})
+    void aQueuedWriteKeepsNoMemoryOfThePortIfItsClassHasLimits(String key, long held) {
+        limitBytes("limited");
+        MemoryLimits memory = MemoryLimits.ofPort();
+        ClientConnection client = ClientConnection.of(new EmbeddedChannel());
+        flood(3);
+
+        var _ = turns.write(call(client, memory), put(key, 100_000));
+
+        assertThat(store.heldAnswers()).isEqualTo(3);
+        assertThat(memory.requests().used()).isEqualTo(held);
+    }
+
+    @Test
+    void writesThatWaitForTheMemoryOfTheirAnswersLeaveTheWindowAndQueueAgain() {
+        store.write(put("k", 10_000)).join();
+        MemoryLimits memory = MemoryLimits.ofPort();
+        EmbeddedChannel channel = new EmbeddedChannel();
+        ClientConnection client = ClientConnection.of(channel);
+        Scope slowReaders = new Scope();
+        Ledgers.occupy(memory.answers().ledger(), slowReaders);
+        Operation swap = new Operation.Txn(
+                List.of(),
+                List.of(Operation.Range.of(bytes("k")), Operation.Put.of(bytes("w"), new byte[100_000])),
+                List.of());
+        var swaps = IntStream.range(0, 3)
+                .mapToObj(_ -> turns.write(call(client, memory), swap))
+                .toList();
+
+        flood(3);
+        assertThat(store.heldAnswers()).as("others get the whole window").isEqualTo(3);
+
+        slowReaders.end();
+        channel.runPendingTasks();
+        assertThat(store.heldAnswers()).as("the window is still full").isEqualTo(3);
+
+        store.answer();
+        assertThat(swaps).allSatisfy(write -> assertThat(write).isCompleted());
     }
 
     @Test
@@ -114,8 +156,7 @@ class TurnsTest {
                 List.of());
 
         List<CompletableFuture<Reply>> writes = IntStream.range(0, 30)
-                .mapToObj(_ -> turns.write(
-                        request("", 0).in(client.beginCall(ClientConnection.NO_STREAM, client.scope(), memory)), swap))
+                .mapToObj(_ -> turns.write(call(client, memory), swap))
                 .toList();
         assertThat(writes.subList(0, 22)).noneMatch(CompletableFuture::isDone);
         assertThat(writes.subList(22, 30)).allMatch(CompletableFuture::isCompletedExceptionally);
@@ -144,6 +185,33 @@ class TurnsTest {
         clock.addAndGet(ReplicaOptions.defaults().requestTimeout().toNanos());
         ticks.remove().run();
         assertThat(stuck).isCompletedExceptionally();
+    }
+
+    @Test
+    void tinyWritesFillTheWindowToo() {
+        store.holdAnswers();
+
+        for (int i = 0; i < 1000; i++) {
+            var _ = turns.write(request("", 1), put("k", 1));
+        }
+
+        assertThat(store.heldAnswers()).isBetween(250, 300);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"k1001, 20", "k2000, 5"})
+    void writesThatExamineManyKeysFillTheWindow(String end, int started) {
+        IntStream.range(1000, 2000).forEach(i -> store.write(put("k" + i, 1)).join());
+        Compare allExist = Compare.number(bytes("k"), Compare.Target.VERSION, Compare.Result.GREATER, 0)
+                .withRangeEnd(bytes(end));
+        Operation write = new Operation.Txn(List.of(allExist), List.of(DeleteRange.of(bytes("absent"))), List.of());
+        store.holdAnswers();
+
+        for (int i = 0; i < 20; i++) {
+            var _ = turns.write(request("", 1), write);
+        }
+
+        assertThat(store.heldAnswers()).isEqualTo(started);
     }
 
     @Test
@@ -252,6 +320,18 @@ class TurnsTest {
         assertThat(revokes).allMatch(revoke -> revoke.isDone() && !revoke.isCompletedExceptionally());
     }
 
+    @ParameterizedTest
+    @CsvSource({"16, 0", "20, 4"})
+    void aClientHasSixteenCommandsWaitingForTheReservedLaneAndFurtherOnesRunAsWrites(int beyondLane, int asWrites) {
+        store.holdAnswers();
+
+        for (int lease = 1; lease <= 32 + beyondLane; lease++) {
+            var _ = turns.write(request("", 1), new Operation.RevokeLease(lease));
+        }
+
+        assertThat(store.heldAnswers()).isEqualTo(32 + asWrites);
+    }
+
     @Test
     void aWriteThatIsGivenUpNeverReachesTheStore() {
         flood(3);
@@ -301,6 +381,40 @@ class TurnsTest {
         }
 
         assertThat(flood.stream().filter(CompletableFuture::isDone).count()).isLessThan(12);
+    }
+
+    @Test
+    void aReadOfOneKeyDoesNotWaitForReadsOfMany() {
+        List<Runnable> unfinished = new ArrayList<>();
+        for (int i = 0; i < 1000; i++) {
+            var _ = new ReadTurn<>(
+                            turns, request("", 1), ReadTurn.Kind.KEYS, OptionalLong.of(2), unfinished::add, _ -> "")
+                    .take();
+        }
+
+        var read = get("a", 1);
+        runLoop();
+
+        assertThat(read).isCompleted();
+        assertThat(unfinished).hasSize(Turns.LIST_THREADS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 10", "20000, 4"})
+    void aStreamOfLargeEventsLeavesItsThreadToOthersInBetween(int valueBytes, int inFirstTurn) {
+        long revision = store.write(put("a", valueBytes)).join().revision();
+        Received client = new Received(new ArrayList<>(), Integer.MAX_VALUE);
+        try (Watches watches = new Watches(store::applied)) {
+            var stream = new Watching(access, watches).open(request("", 1), loop::add, client);
+            IntStream.range(0, 10).forEach(id -> stream.watch(WatchRequest.ofKey(bytes("a"), revision), id));
+            IntStream.range(0, 10).forEach(_ -> SteppedWatches.step(watches));
+
+            loop.remove().run();
+            assertThat(client.changes).hasSize(inFirstTurn);
+
+            runLoop();
+            assertThat(client.changes).hasSize(10);
+        }
     }
 
     @Test
@@ -471,6 +585,11 @@ class TurnsTest {
         RequestContext request = new RequestContext().on(loop::add).from("host:" + port);
         request.identify(Principal.ofCertificate(user));
         return request;
+    }
+
+    /** A request that counts in the memory of a port. */
+    private RequestContext call(ClientConnection client, MemoryLimits memory) {
+        return request("", 0).in(client.beginCall(ClientConnection.NO_STREAM, client.scope(), memory));
     }
 
     private void pass(int seconds) {
