@@ -40,9 +40,9 @@
     <!-- CVE-2026-50559. -->
     <quarkus-vertx-http.version>3.33.2.1</quarkus-vertx-http.version>
     <!-- CVE-2026-47244. -->
-    <netty.version>4.1.141.Final</netty.version>
-    <!-- It follows Netty, whose internals it uses: this version is built with Netty 4.1.140. -->
-    <vertx.version>4.5.36</vertx.version>
+    <netty.version>4.1.142.Final</netty.version>
+    <!-- It follows Netty, whose internals it uses: this version is built with Netty 4.1.142. -->
+    <vertx.version>4.5.38</vertx.version>
     <!-- CVE-2026-54513. -->
     <jackson.version>2.21.9</jackson.version>
     <!-- CVE-2026-8763. -->
@@ -70,17 +70,17 @@
     <jagged.version>1.0.0</jagged.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <!-- The libraries of the web console. .ci/package.json has the same versions, for their types. -->
-    <lit.version>3.3.2</lit.version>
+    <lit.version>3.3.3</lit.version>
     <lit-element.version>4.2.2</lit-element.version>
     <reactive-element.version>2.1.2</reactive-element.version>
     <selenium.version>4.55.0</selenium.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <archunit.version>1.5.0</archunit.version>
-    <assertj.version>3.27.6</assertj.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <archunit.version>1.5.1</archunit.version>
+    <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
     <cel.version>0.11.1</cel.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <httpclient5.version>5.6.3</httpclient5.version>
+    <httpclient5.version>5.6.6</httpclient5.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
     <openapi-style-validator.version>1.11</openapi-style-validator.version>
 
