@@ -10,6 +10,7 @@ import dev.paxoskv.node.paxos.message.Message.Prepare;
 import dev.paxoskv.node.paxos.message.Message.Promise;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Ballot;
+import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.ArrayList;
@@ -181,10 +182,14 @@ final class Acceptor {
                 entry.entry().size() - (before == null ? 0 : before.entry().size());
     }
 
-    /** Limits what a lagging node, or one with a gap, collects above it. The next slot always fits. */
+    /**
+     * Limits what a lagging node, or one with a gap, collects above it. The next slot always fits. No-ops need no bytes, so
+     * that the entries of former leaders do not slow down the many no-ops that complete a change of the members.
+     */
     private boolean hasRoomFor(Accept accept) {
         long ahead = accept.slot() - chosenUpTo;
-        return ahead == 1 || (ahead <= 4L * tuning.windowSlots() && acceptedBytes <= 4L * tuning.windowBytes());
+        boolean fits = accept.entry() == Entry.NoOp.NO_OP || acceptedBytes <= 4L * tuning.windowBytes();
+        return ahead == 1 || (ahead <= 4L * tuning.windowSlots() && fits);
     }
 
     private List<Envelope> promiseChunks(MemberId to, Prepare prepare) {
