@@ -11,11 +11,12 @@ import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.LogRecord;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -65,8 +66,8 @@ final class Learner {
     private @Nullable MemberId source;
     private boolean installing;
 
-    /** The members that have truncated the next slot, in the order of their responses. */
-    private final SequencedSet<MemberId> truncatedBy = new LinkedHashSet<>();
+    /** The members that have truncated the next slot, in the order of their responses, each with its last truncated slot. */
+    private final SequencedMap<MemberId, Long> truncatedBy = new LinkedHashMap<>();
 
     /** When the first of these members responded. */
     private long truncatedSince;
@@ -142,7 +143,7 @@ final class Learner {
             repair(from, page);
         }
         if (page.from() == chosenUpTo + 1 && page.truncatedUpTo() >= page.from()) {
-            onTruncatedBy(from, now);
+            onTruncatedBy(from, page.truncatedUpTo(), now);
             return page.entries();
         }
         if (page.from() > chosenUpTo + 1) {
@@ -198,11 +199,11 @@ final class Learner {
     // snapshots
 
     /** This member has truncated the next slot. Another member may still have it, and sends it much faster than a snapshot. */
-    private void onTruncatedBy(MemberId from, long now) {
+    private void onTruncatedBy(MemberId from, long upTo, long now) {
         if (truncatedBy.isEmpty()) {
             truncatedSince = now;
         }
-        truncatedBy.add(from);
+        truncatedBy.put(from, upTo);
         if (from.equals(source)) {
             fetchFromNext(now);
         }
@@ -217,7 +218,7 @@ final class Learner {
         }
     }
 
-    /** Whether this member needs a snapshot to continue, because no other member has delivered the next slot. */
+    /** Whether this member needs a snapshot to continue, because no other member has delivered the missing slots. */
     boolean needsSnapshot() {
         return truncatedElsewhere > chosenUpTo;
     }
@@ -227,10 +228,8 @@ final class Learner {
      * its log after this slot, so it receives the next request. Other members may have truncated these entries meanwhile.
      */
     void onInstalled(long slot, SortedMap<Long, Configuration> snapshot, long now) {
-        installing = false;
+        endInstall();
         behindSince = now;
-        fetchedAt = NEVER;
-        truncatedBy.clear();
         if (slot > chosenUpTo) {
             configurations.replace(snapshot);
             chosenUpTo = slot;
@@ -246,8 +245,14 @@ final class Learner {
 
     /** The member did not deliver a snapshot: another member may have one, or the log entries. */
     void onInstallFailed() {
+        endInstall();
+    }
+
+    /** The members are asked again, so one that delivers the next slot from its log ends the need for a snapshot. */
+    private void endInstall() {
         installing = false;
         truncatedBy.clear();
+        truncatedElsewhere = Math.min(truncatedElsewhere, chosenUpTo + 1);
         fetchedAt = NEVER;
     }
 
@@ -353,8 +358,8 @@ final class Learner {
     private void fetchFromNext(long now) {
         MemberId next = nextSource(chosenUpTo);
         if (!truncatedBy.isEmpty() && (next == null || now - truncatedSince > patience())) {
-            truncatedElsewhere = chosenUpTo + 1;
-            install(truncatedBy.getFirst());
+            truncatedElsewhere = Collections.min(truncatedBy.values());
+            install(truncatedBy.firstEntry().getKey());
         } else if (next != null) {
             fetchFrom(next, now);
         }
@@ -397,7 +402,7 @@ final class Learner {
         MemberId after = null;
         for (Map.Entry<MemberId, Long> elsewhere : chosenElsewhere.entrySet()) {
             MemberId member = elsewhere.getKey();
-            if (elsewhere.getValue() <= than || truncatedBy.contains(member)) {
+            if (elsewhere.getValue() <= than || truncatedBy.containsKey(member)) {
                 continue;
             }
             if (first == null) {

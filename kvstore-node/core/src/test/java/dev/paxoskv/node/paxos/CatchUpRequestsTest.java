@@ -115,6 +115,28 @@ class CatchUpRequestsTest {
     }
 
     @Test
+    void needsTheSnapshotUntilLateMessagesHaveDeliveredAllTruncatedSlots() {
+        startToFetch();
+        learner.onPage(AHEAD, truncatedPage(), now);
+
+        LongStream.range(1, 40).forEach(this::accept);
+        assertThat(learner.needsSnapshot()).isTrue();
+        accept(40);
+        assertThat(learner.needsSnapshot()).isFalse();
+    }
+
+    @Test
+    void needsNoSnapshotIfAMemberDeliversEntriesAfterAFailedOne() {
+        startToFetch();
+        learner.onPage(AHEAD, truncatedPage(), now);
+        learner.onInstallFailed();
+        assertThat(learner.needsSnapshot()).isTrue();
+
+        learner.onPage(OTHER, page(1, 10, 10), now);
+        assertThat(learner.needsSnapshot()).isFalse();
+    }
+
+    @Test
     void installsSnapshotIfOtherMembersDoNotRespond() {
         learner.noteElsewhere(OTHER, CHOSEN);
         startToFetch();
