@@ -6,7 +6,7 @@
 
   <groupId>dev.paxoskv</groupId>
   <artifactId>paxoskv</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>PaxosKV</name>
   <description>A replicated, durable, linearizable key-value store on Multi-Paxos.</description>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.paxoskv</groupId>
     <artifactId>paxoskv</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>kvstore-operator</artifactId>

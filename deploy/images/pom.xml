@@ -14,7 +14,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.paxoskv</groupId>
   <artifactId>paxoskv-images</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <name>PaxosKV images</name>
 
   <properties>
@@ -22,7 +22,7 @@
     <base>docker.io/library/eclipse-temurin:25-jre@sha256:4ed132f6832e9804b123e89a849a7b4502756ae64a4ee08ebab939d9d5d0a9fa</base>
     <repository>ghcr.io/paxoskv</repository>
     <source.url>https://source.invalid</source.url>
-    <tag>0.4.0</tag>
+    <tag>0.5.0</tag>
     <platform>amd64</platform>
   </properties>
 

@@ -33,7 +33,7 @@ spec:
                 matchLabels: {paxoskv.dev/client-of: orders, app.kubernetes.io/component: archiver}
       containers:
         - name: undo
-          image: ghcr.io/paxoskv/paxoskv:0.4.0
+          image: ghcr.io/paxoskv/paxoskv:0.5.0
           command: [sleep, "28800"] # the pod has the rights of root, so it ends after 8 hours
           # Half of the limit is heap. A replay needs the heap of a member.
           resources:

@@ -24,7 +24,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: ghcr.io/paxoskv/paxoskv-operator:0.4.0
+          image: ghcr.io/paxoskv/paxoskv-operator:0.5.0
           imagePullPolicy: IfNotPresent
           ports:
             - name: http

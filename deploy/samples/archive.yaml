@@ -15,7 +15,7 @@ metadata:
   name: orders
 spec:
   replicas: 3
-  version: 0.4.0
+  version: 0.5.0
   storage:
     size: 10Gi
   config:

@@ -6,7 +6,7 @@ metadata:
   name: demo
 spec:
   replicas: 3
-  version: 0.4.0
+  version: 0.5.0
   storage:
     size: 10Gi
   config:

@@ -5,7 +5,7 @@ metadata:
   name: native
 spec:
   replicas: 3
-  version: 0.4.0
+  version: 0.5.0
   image:
     variant: Native
   storage:

@@ -27,7 +27,7 @@ spec:
     # Retain or Delete: whether the volumes outlive the cluster.
     deletionPolicy: Retain
   # The default version is the appVersion of the chart. Then an upgrade of the chart upgrades the members.
-  # version: 0.4.0
+  # version: 0.5.0
   #
   # image: {variant: Native}               # the native executable instead of the JVM
   # storage: {storageClassName: fast}

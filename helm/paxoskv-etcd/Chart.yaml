@@ -2,9 +2,9 @@ apiVersion: v2
 name: paxoskv-etcd
 description: PaxosKV in place of etcd, with a fixed size and without an operator, for charts that depend on etcd.
 type: application
-version: 0.4.0
+version: 0.5.0
 # The version that the members run, unless image.tag is set.
-appVersion: 0.4.0
+appVersion: 0.5.0
 kubeVersion: ">=1.29.0-0"
 keywords:
   - database
@@ -23,7 +23,7 @@ annotations:
   artifacthub.io/license: MIT
   artifacthub.io/images: |
     - name: node
-      image: ghcr.io/paxoskv/paxoskv:0.4.0
+      image: ghcr.io/paxoskv/paxoskv:0.5.0
   artifacthub.io/links: |
     - name: Documentation
       url: https://github.com/paxoskv/paxoskv/tree/main/src-docs

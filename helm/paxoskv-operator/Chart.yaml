@@ -2,8 +2,8 @@ apiVersion: v2
 name: paxoskv-operator
 description: Runs PaxosKV clusters, replicated and linearizable key-value stores that are compatible with etcd.
 type: application
-version: 0.4.0
-appVersion: 0.4.0
+version: 0.5.0
+appVersion: 0.5.0
 # The rules of the resource definitions compare quantities. API servers support this since 1.29.
 kubeVersion: ">=1.29.0-0"
 keywords:
@@ -26,9 +26,9 @@ annotations:
   artifacthub.io/operatorCapabilities: Full Lifecycle
   artifacthub.io/images: |
     - name: operator
-      image: ghcr.io/paxoskv/paxoskv-operator:0.4.0
+      image: ghcr.io/paxoskv/paxoskv-operator:0.5.0
     - name: node
-      image: ghcr.io/paxoskv/paxoskv:0.4.0
+      image: ghcr.io/paxoskv/paxoskv:0.5.0
   artifacthub.io/crds: |
     - kind: PaxosKVCluster
       version: v1alpha1

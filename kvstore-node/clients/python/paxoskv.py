@@ -77,7 +77,7 @@ from decimal import Decimal
 from typing import Any, Callable, Generic, Protocol, TypeVar, Union, cast
 from weakref import WeakKeyDictionary, WeakSet
 
-__version__ = "0.4.0"
+__version__ = "0.5.0"
 
 __all__ = [
     "Change",

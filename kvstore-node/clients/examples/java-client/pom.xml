@@ -19,7 +19,7 @@
     <dependency>
       <groupId>dev.paxoskv</groupId>
       <artifactId>paxoskv-client</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
     </dependency>
   </dependencies>
 

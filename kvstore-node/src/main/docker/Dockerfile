@@ -1,7 +1,7 @@
 # The image of the node and of the command line. The context is the packaged module:
 #
 #   ./mvnw package -DskipTests
-#   docker build -f kvstore-node/src/main/docker/Dockerfile -t ghcr.io/paxoskv/paxoskv:0.4.0 kvstore-node
+#   docker build -f kvstore-node/src/main/docker/Dockerfile -t ghcr.io/paxoskv/paxoskv:0.5.0 kvstore-node
 #
 # BASE is any image with a Java 25 runtime (on the PATH or in JAVA_HOME) and a POSIX shell.
 ARG BASE=docker.io/library/eclipse-temurin:25-jre@sha256:4ed132f6832e9804b123e89a849a7b4502756ae64a4ee08ebab939d9d5d0a9fa
@@ -19,7 +19,7 @@ COPY src/main/docker/aot-cache /opt/paxoskv/bin/
 ARG AOT_OPERATIONS
 RUN sh /opt/paxoskv/bin/aot-cache && rm -rf /tmp/hsperfdata_*
 
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 ARG REVISION=unknown
 ARG BASE
 LABEL org.opencontainers.image.title="PaxosKV" \

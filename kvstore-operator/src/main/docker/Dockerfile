@@ -1,7 +1,7 @@
 # The image of the operator. The context is the packaged module:
 #
 #   ./mvnw package -DskipTests
-#   docker build -f kvstore-operator/src/main/docker/Dockerfile -t ghcr.io/paxoskv/paxoskv-operator:0.4.0 kvstore-operator
+#   docker build -f kvstore-operator/src/main/docker/Dockerfile -t ghcr.io/paxoskv/paxoskv-operator:0.5.0 kvstore-operator
 #
 # BASE is any image with a Java 25 runtime (on the PATH or in JAVA_HOME) and a POSIX shell.
 ARG BASE=docker.io/library/eclipse-temurin:25-jre@sha256:4ed132f6832e9804b123e89a849a7b4502756ae64a4ee08ebab939d9d5d0a9fa
@@ -17,7 +17,7 @@ COPY target/quarkus-app/app/ /opt/paxoskv-operator/app/
 COPY src/main/docker/aot-cache /opt/paxoskv-operator/bin/
 RUN sh /opt/paxoskv-operator/bin/aot-cache && rm -rf /tmp/hsperfdata_*
 
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 ARG REVISION=unknown
 ARG BASE
 LABEL org.opencontainers.image.title="PaxosKV operator" \

@@ -54,7 +54,7 @@ from ._txn import Compare, Delete, Get, OperationResult, Put, TxnResult
 from ._undo import Diff, Difference, RevertResult
 from ._watch import Watch
 
-__version__ = "0.4.0"
+__version__ = "0.5.0"
 
 __all__ = [
     "Change",

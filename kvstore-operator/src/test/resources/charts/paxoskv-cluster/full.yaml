@@ -3,7 +3,7 @@ labels: {team: shop}
 annotations: {note: "1"}
 spec:
   replicas: 5
-  version: 0.4.0
+  version: 0.5.0
   image:
     repository: mirror.example.org/paxoskv
     digest: sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef

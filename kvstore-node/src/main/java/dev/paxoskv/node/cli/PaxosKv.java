@@ -62,7 +62,7 @@ import picocli.CommandLine.ScopeType;
         })
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class PaxosKv {
-    static final String VERSION = "0.4.0";
+    static final String VERSION = "0.5.0";
     /** Java puts this character in the place of bytes that are invalid in the encoding of the locale. */
     private static final char UNDECODABLE = '\ufffd';
 

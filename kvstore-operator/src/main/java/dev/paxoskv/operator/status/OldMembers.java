@@ -23,8 +23,8 @@ final class OldMembers {
     private static final int FIFTH_RELEASE = 15;
     private static final int AFTER_FIFTH_RELEASE = Integer.MAX_VALUE;
 
-    /** The minor version of this build. Members that report it count as current. */
-    static final int OWN_MINOR = 4;
+    /** The minor version of this build. It has no setting that release 0.4 lacks. */
+    static final int OWN_MINOR = 5;
 
     /** The levels of the releases that {@link MemberSettings} names. Later releases count as current. */
     private static final Map<String, Integer> LEVELS = Map.of(
@@ -46,8 +46,7 @@ final class OldMembers {
                         .anyMatch(member -> member.ready() && member.version().startsWith("0." + older + ".")))
                 .findFirst()
                 .orElse(OWN_MINOR);
-        int oldest =
-                minor == OWN_MINOR ? AFTER_FIFTH_RELEASE : level.orElse(minor == 2 ? FOURTH_RELEASE : FIFTH_RELEASE);
+        int oldest = minor > 3 ? AFTER_FIFTH_RELEASE : level.orElse(minor == 2 ? FOURTH_RELEASE : FIFTH_RELEASE);
         List<String> ignored = Stream.concat(settings(spec), config(spec))
                 .filter(setting -> setting.isUsed() && oldest < setting.level())
                 .map(setting -> "spec." + setting.name())

@@ -89,7 +89,7 @@ class OldMembersTest {
                 Serialization.unmarshal("---\nconfig: {storage.compare-interval: 1h}", PaxosKVClusterSpec.class);
         assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, "0.2.0", 11)))
                         .orElseThrow())
-                .endsWith("to 0.3.x, and then to 0.4.x");
+                .endsWith("to 0.3.x, and then to 0.4.x, and then to 0.5.x");
         assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, BuildVersion.FULL, 11))))
                 .isEmpty();
     }
