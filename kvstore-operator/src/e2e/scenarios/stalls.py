@@ -47,5 +47,6 @@ def follow_the_status(site: Site) -> Json:
     expect("paxoskv.history" in site.on_node(node, "ls", directory), "the old volume has its files")
     expect(site.kube.get("pv", volume)["status"]["phase"] == "Released", "the old volume is retained")
     site.kube("patch", "pv", volume, "-p", '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}')
-    site.kube("delete", "namespace", store.kube.namespace, "--wait=false")
+    # The end of its pods can freeze a small machine for long enough to depose the leader of the next scenario.
+    site.kube("delete", "namespace", store.kube.namespace)
     return {"replaced_after": replaced_after}
