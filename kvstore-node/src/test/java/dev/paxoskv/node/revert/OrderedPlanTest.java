@@ -23,6 +23,10 @@ class OrderedPlanTest {
     private static final String OLD_PLAN =
             "000000000000000000000000000000000000000042709aea504b56504c414e310007636c7573746572000000016100000001010000000000000000010000000162ffffffff000000000000000700ffffffff00000000737b3f59";
 
+    /** Release 0.5 wrote this plan with {@code plan(1)}. */
+    private static final String STAGED_PLAN =
+            "000000000000000000000000000000000000000042709aea504b56504c414e320007636c7573746572000000014e0000000100000000000000002a00000001000000016100000001000000000000000000010000000000000000016700000001000000000000000000010000000001000000016800000001000000000000000000000000000000000000014e00000001000000000000000000010000000100000000017a00000001000000000000000000000000000200ffffffff00000000aaabcaf0";
+
     @TempDir
     Path directory;
 
@@ -107,6 +111,13 @@ class OrderedPlanTest {
 
         assertThatThrownBy(() -> execute(file, "z", true)).isInstanceOf(CancellationException.class);
         assertThat(execute(file, "", true)).containsExactly("#2", "z");
+    }
+
+    @Test
+    void executesAReleasedPlanWithStagesInItsOrder() throws IOException {
+        Path file = Files.write(directory.resolve("staged.plan"), HexFormat.of().parseHex(STAGED_PLAN));
+
+        assertThat(execute(file, "", false)).containsExactly("#0", "a", "gh", "#1", "N", "#2", "z");
     }
 
     @Test
