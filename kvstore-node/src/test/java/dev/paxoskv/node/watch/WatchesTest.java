@@ -223,8 +223,10 @@ class WatchesTest {
                 .cause()
                 .isInstanceOf(DeletionWait.MissedException.class)
                 .hasMessageContaining("compacted");
-        assertThat(store.watches().clients()).isZero();
-        assertThat(store.watches().watchers()).isZero();
+        Await.until(
+                "the thread that has completed the waits has released them",
+                Duration.ofMinutes(2),
+                () -> store.watches().clients() == 0 && store.watches().watchers() == 0);
     }
 
     static LongStream seeds() {
