@@ -1,7 +1,6 @@
 package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.kubernetes.Examples;
@@ -12,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node loads the schema of Kubernetes only to show an object. The JVM also logs the classes of its AOT cache. */
@@ -21,8 +21,11 @@ class DecoderLoadingIT {
     private static final String SCHEMA = "dev.paxoskv.node.kubernetes.Schema ";
 
     @Test
+    @DisabledIfEnvironmentVariable(
+            named = NativeExecutable.VARIABLE,
+            matches = ".+",
+            disabledReason = "only a JVM logs the classes that it loads")
     void storingAndReadingObjectsLoadsNoSchema(@TempDir Path directory) throws Exception {
-        assumeFalse(NativeExecutable.isSelected(), "only a JVM logs the classes that it loads");
         Path classes = directory.resolve("classes.log");
         byte[] object = Examples.deployment(3);
         try (TestCluster cluster = new TestCluster(1, directory)) {
