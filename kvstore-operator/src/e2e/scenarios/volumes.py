@@ -32,7 +32,7 @@ def fill_and_grow(site: Site) -> Json:
         start = time.monotonic()
     report["repaired_after"] = round(time.monotonic() - start)
     expect(report["failed"], "the full cluster has rejected writes")
-    sizes = {claim["status"]["capacity"]["storage"] for claim in store.kube.items("pvc")}
+    sizes = {store.kube.get(f"pvc/data-{pod}")["status"]["capacity"]["storage"] for pod in MEMBERS}
     expect(sizes <= {"2Gi", str(2 << 30)}, f"all volumes have grown: {sizes}")
     expect(store.member_ids() == members, "no member was replaced")
     return report
