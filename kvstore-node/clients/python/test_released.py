@@ -133,6 +133,9 @@ SIGNATURES = {
         Change(revision, raw_key, entry, time=None, ends_revision=True, user=None, lease_expired=False)
         Client(endpoints=..., timeout=30.0, *, exactly_once=False)
     """,
+    "2d8d786d": """
+        Client.copy(self, prefix, *, on_change=None, resume_at_fork=False)
+    """,
 }
 
 

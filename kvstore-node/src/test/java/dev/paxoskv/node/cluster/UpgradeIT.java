@@ -29,7 +29,12 @@ class UpgradeIT {
 
     @Test
     void noRequestFailsDuringAnUpgradeFromTheLatestRelease() throws Exception {
-        upgradeFrom(PreviousBuild.LATEST, this::assertCommandLineWorks);
+        upgradeFrom(PreviousBuild.LATEST, 17, this::assertCommandLineWorks);
+    }
+
+    @Test
+    void noRequestFailsDuringAnUpgradeFromTheSixthRelease() throws Exception {
+        upgradeFrom(PreviousBuild.SIXTH, this::assertCommandLineWorks);
     }
 
     @Test
@@ -61,8 +66,15 @@ class UpgradeIT {
         });
     }
 
-    /** @param afterwards checks the release's launcher with an upgraded member */
     private void upgradeFrom(PreviousBuild release, BiConsumer<Path, Member> afterwards) throws Exception {
+        upgradeFrom(release, Envelope.AUTOMATIC_LEVEL, afterwards);
+    }
+
+    /**
+     * @param level the feature level after the upgrade, which keeps a higher level that the cluster started with
+     * @param afterwards checks the release's launcher with an upgraded member
+     */
+    private void upgradeFrom(PreviousBuild release, int level, BiConsumer<Path, Member> afterwards) throws Exception {
         Optional<Path> previous = release.launcher();
         if (previous.isEmpty()) {
             System.out.println("UpgradeIT is skipped: git history without commit " + release.commit());
@@ -83,7 +95,7 @@ class UpgradeIT {
                     upgrade(member);
                     awaitWrites(load);
                 }
-                awaitFeatureLevel(cluster);
+                awaitFeatureLevel(cluster, level);
                 awaitWrites(load);
             }
             cluster.awaitLevel();
@@ -167,12 +179,12 @@ class UpgradeIT {
     }
 
     /** The cluster uses new features only when all nodes support them. */
-    private static void awaitFeatureLevel(TestCluster cluster) {
+    private static void awaitFeatureLevel(TestCluster cluster, int level) {
         Await.until(
-                "all nodes are at feature level " + Envelope.AUTOMATIC_LEVEL,
+                "all nodes are at feature level " + level,
                 TestCluster.PATIENCE,
                 () -> cluster.members().stream()
                         .allMatch(member ->
-                                member.http().status().path("feature_level").asInt() == Envelope.AUTOMATIC_LEVEL));
+                                member.http().status().path("feature_level").asInt() == level));
     }
 }

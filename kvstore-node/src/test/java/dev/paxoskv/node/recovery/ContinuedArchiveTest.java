@@ -37,7 +37,9 @@ class ContinuedArchiveTest {
         "039cfb60, false",
         "039cfb60, true",
         "daab74b1, false",
-        "daab74b1, true"
+        "daab74b1, true",
+        "2d8d786d, false",
+        "2d8d786d, true"
     })
     void newWritesAreReplayedOnTheOldSnapshot(String commit, boolean inBucket, @TempDir Path directory)
             throws Exception {

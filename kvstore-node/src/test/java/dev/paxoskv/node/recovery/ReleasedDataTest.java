@@ -3,6 +3,7 @@ package dev.paxoskv.node.recovery;
 import static dev.paxoskv.node.service.auth.Applicant.NODE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -132,7 +133,12 @@ class ReleasedDataTest {
         "daab74b1, archive, archive, data.json",
         "daab74b1, snapshot, from-etcd/snapshot, from-etcd/data.json",
         "daab74b1, archive, from-etcd/archive, from-etcd/data.json",
-        "daab74b1, snapshot, from-etcd/live-snapshot, from-etcd/data.json"
+        "daab74b1, snapshot, from-etcd/live-snapshot, from-etcd/data.json",
+        "2d8d786d, snapshot, saved-snapshot, snapshot.json",
+        "2d8d786d, archive, archive, data.json",
+        "2d8d786d, snapshot, from-etcd/snapshot, from-etcd/data.json",
+        "2d8d786d, archive, from-etcd/archive, from-etcd/data.json",
+        "2d8d786d, snapshot, from-etcd/live-snapshot, from-etcd/data.json"
     })
     void newerFormatsRestoreWhole(String commit, String command, String source, String content) throws Exception {
         new Release(commit).unpackData(directory);
@@ -146,7 +152,9 @@ class ReleasedDataTest {
         "039cfb60, snapshot",
         "039cfb60, archive",
         "daab74b1, snapshot",
-        "daab74b1, archive"
+        "daab74b1, archive",
+        "2d8d786d, snapshot",
+        "2d8d786d, archive"
     })
     void encryptedBackupsWithAllFeaturesRestoreWhole(String commit, String kind) throws Exception {
         new Release(commit).unpackData(directory);
@@ -156,7 +164,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"04b18252", "039cfb60", "daab74b1"})
+    @CsvSource({"04b18252", "039cfb60", "daab74b1", "2d8d786d"})
     void dataDirectoryWithAllFeaturesOpensWhole(String commit) throws Exception {
         new Release(commit).unpackData(directory);
         JsonNode expected = recorded("features/configuration.json");
@@ -181,7 +189,10 @@ class ReleasedDataTest {
         "039cfb60, live, LIVE, 15",
         "daab74b1, following, FOLLOWING, 16",
         "daab74b1, live, LIVE, 16",
-        "daab74b1, complete, LIVE, 16"
+        "daab74b1, complete, LIVE, 16",
+        "2d8d786d, following, FOLLOWING, 16",
+        "2d8d786d, live, LIVE, 16",
+        "2d8d786d, complete, LIVE, 16"
     })
     void copyOfAnEtcdOpensWholeAndInItsPhase(String commit, String data, Phase phase, int level) throws Exception {
         new Release(commit).unpackData(directory);
@@ -197,7 +208,8 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"daab74b1, live, true", "daab74b1, complete, false"})
+    @CsvSource({"daab74b1, live, true", "daab74b1, complete, false", "2d8d786d, live, true", "2d8d786d, complete, false"
+    })
     void copyOfAnEtcdRemembersItsCutover(String commit, String data, boolean holdsLeases) throws Exception {
         new Release(commit).unpackData(directory);
         try (SingleNode node = new SingleNode(directory.resolve("from-etcd/" + data))) {
@@ -215,7 +227,10 @@ class ReleasedDataTest {
     @CsvSource({
         "daab74b1, stopped, 1, in-checkpoint",
         "daab74b1, data, 2, in-checkpoint",
-        "daab74b1, data, 2, in-journal"
+        "daab74b1, data, 2, in-journal",
+        "2d8d786d, stopped, 1, in-checkpoint",
+        "2d8d786d, data, 2, in-checkpoint",
+        "2d8d786d, data, 2, in-journal"
     })
     void fenceHoldsAndRetriesGetTheirFirstResults(String commit, String data, long fence, String session)
             throws Exception {
@@ -231,7 +246,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource("daab74b1")
+    @CsvSource({"daab74b1", "2d8d786d"})
     void dataDirectoryWithSessionsOpensWholeWithItsAuthors(String commit) throws Exception {
         new Release(commit).unpackData(directory);
         try (SingleNode node = new SingleNode(directory.resolve("sessions/data"))) {
@@ -241,7 +256,14 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"daab74b1, snapshot, snapshot", "daab74b1, snapshot, saved-snapshot", "daab74b1, archive, archive"})
+    @CsvSource({
+        "daab74b1, snapshot, snapshot",
+        "daab74b1, snapshot, saved-snapshot",
+        "daab74b1, archive, archive",
+        "2d8d786d, snapshot, snapshot",
+        "2d8d786d, snapshot, saved-snapshot",
+        "2d8d786d, archive, archive"
+    })
     void restoreKeepsTheAuthorsAndEndsTheSessionsAndTheFence(String commit, String command, String source)
             throws Exception {
         new Release(commit).unpackData(directory);
@@ -252,6 +274,28 @@ class ReleasedDataTest {
             session(node, "in-journal").assertEnded();
         }
         assertWritableAfterRestart(restored, recorded("sessions/data.json"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2d8d786d, recovered, SURVIVOR", "2d8d786d, restored, RESTORED"})
+    void newClusterOpensWholeAndRemembersTheOneThatItReplaces(String commit, String name, KeptData.Role role)
+            throws Exception {
+        new Release(commit).unpackData(directory);
+        Path data = directory.resolve("recovery/" + name);
+        JsonNode expected = recorded("features/data.json");
+        String old = expected.get("cluster_id").asText();
+
+        assertThat(KeptData.in(data))
+                .extracting(KeptData::cluster, KeptData::role)
+                .containsExactly(tuple(old, role));
+        try (SingleNode node = new SingleNode(data)) {
+            assertContent(node, expected);
+            assertThat(node.storage().genesis().orElseThrow().cluster().toString())
+                    .isNotEqualTo(old);
+            assertThat(SavedStanding.replaced(data, node.storage().member()).orElseThrow())
+                    .hasToString(old);
+        }
+        assertWritableAfterRestart(data, expected);
     }
 
     private RecordedSession session(SingleNode node, String name) throws IOException {

@@ -19,7 +19,7 @@ public record Release(String commit) {
 
     /** Returns all releases. */
     public static Stream<Release> all() {
-        return Stream.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60", "daab74b1")
+        return Stream.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60", "daab74b1", "2d8d786d")
                 .map(Release::new);
     }
 

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /** The names that programs use, for each release. Never remove a line from its lists: add an alias to the product. */
 public final class Releases {
     private static final List<String> COMMITS =
-            List.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60", "daab74b1");
+            List.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60", "daab74b1", "2d8d786d");
 
     private Releases() {}
 

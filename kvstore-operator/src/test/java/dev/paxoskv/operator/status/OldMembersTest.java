@@ -61,7 +61,8 @@ class OldMembersTest {
         "0.1.0-SNAPSHOT, 11, 6ede42f e026921 2a2e3c3f",
         "0.2.0, 11, 6ede42f e026921 2a2e3c3f 04b18252",
         "0.3.1, 11, 6ede42f e026921 2a2e3c3f 04b18252 039cfb60",
-        "0.4.0, 11, 6ede42f e026921 2a2e3c3f 04b18252 039cfb60 daab74b1"
+        "0.4.0, 11, 6ede42f e026921 2a2e3c3f 04b18252 039cfb60 daab74b1",
+        "0.5.0, 11, 6ede42f e026921 2a2e3c3f 04b18252 039cfb60 daab74b1 2d8d786d"
     })
     void namesEachKeyOfTheConfigThatIsNewerThanTheRelease(String version, int level, String releases)
             throws IOException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PublicApiTest {
     private static final Path RECORDED = Path.of("src/test/resources/public-api.txt");
     private static final Path CURRENT = Path.of("target/public-api.txt");
-    private static final List<String> RELEASES = List.of("04b18252", "039cfb60", "daab74b1");
+    private static final List<String> RELEASES = List.of("04b18252", "039cfb60", "daab74b1", "2d8d786d");
     private static final Set<String> OF_OBJECT = Set.of("equals", "hashCode", "toString");
 
     private final Set<String> signatures = new TreeSet<>();
