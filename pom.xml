@@ -65,10 +65,10 @@
     <jetcd.version>0.8.5</jetcd.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <bcrypt.version>0.10.2</bcrypt.version>
-    <jline.version>4.6.0</jline.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <jline.version>4.7.1</jline.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <jagged.version>1.0.0</jagged.version>
-    <java-diff-utils.version>4.16</java-diff-utils.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <!-- The libraries of the web console. .ci/package.json has the same versions, for their types. -->
     <lit.version>3.3.3</lit.version>
     <lit-element.version>4.2.2</lit-element.version>
@@ -78,28 +78,28 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <cel.version>0.11.1</cel.version>
+    <cel.version>0.15.0</cel.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <httpclient5.version>5.6.6</httpclient5.version>
+    <httpclient5.version>5.7</httpclient5.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
     <openapi-style-validator.version>1.11</openapi-style-validator.version>
 
-    <error-prone.version>2.50.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
-    <clean-plugin.version>3.2.0</clean-plugin.version>
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
+    <build-helper-plugin.version>3.9.1</build-helper-plugin.version>
+    <clean-plugin.version>3.5.0</clean-plugin.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
-    <dependency-plugin.version>3.7.0</dependency-plugin.version>
-    <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
-    <exec-plugin.version>3.6.3</exec-plugin.version>
-    <flatten-plugin.version>1.7.3</flatten-plugin.version>
-    <jar-plugin.version>3.5.0</jar-plugin.version>
-    <source-plugin.version>3.4.0</source-plugin.version>
-    <spotless-plugin.version>3.11.0</spotless-plugin.version>
-    <surefire-plugin.version>3.5.6</surefire-plugin.version>
+    <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <flatten-plugin.version>1.10.2</flatten-plugin.version>
+    <jar-plugin.version>3.5.1</jar-plugin.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
 
     <!--
       All lint warnings of javac are errors, except:
@@ -646,8 +646,8 @@
                   <message>PaxosKV builds on JDK 25, and this Maven runs on Java ${java.version} (${java.home}). Start the build with ./mvnw, which finds an installed JDK 25 by itself, or set JAVA_HOME to one.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.9,)</version>
-                  <message>PaxosKV builds with Maven 3.9 or later, and this is ${maven.version}. Start the build with ./mvnw, which brings the right one.</message>
+                  <version>[3.10,)</version>
+                  <message>PaxosKV builds with Maven 3.10 or later, and this is ${maven.version}. Start the build with ./mvnw, which brings the right one.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>

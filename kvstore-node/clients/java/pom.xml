@@ -13,10 +13,9 @@
 
   <artifactId>paxoskv-client</artifactId>
   <name>PaxosKV Java client</name>
-  <description>A client for the REST API of PaxosKV, for Java 17 and later.</description>
+  <description>A client for the REST API of PaxosKV, for Java 25 and later.</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
     <test.forks>2</test.forks>
     <test.log.manager>java.util.logging.LogManager</test.log.manager>
   </properties>

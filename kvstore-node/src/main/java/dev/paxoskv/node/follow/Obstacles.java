@@ -133,6 +133,6 @@ public record Obstacles(Source source, Target target, RestClient client) {
         if (status.getComparisonAgeMillis() < 0) {
             all.add("the follower has not compared the stores yet");
         }
-        return all;
+        return List.copyOf(all);
     }
 }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -215,7 +216,7 @@ public final class Watches implements AutoCloseable {
         points.entrySet()
                 .removeIf(point -> point.getKey().isClosed()
                         || point.getKey().lastSent() >= Math.min(compacted, point.getValue()));
-        return points;
+        return Collections.unmodifiableMap(points);
     }
 
     /** The number of watchers. */

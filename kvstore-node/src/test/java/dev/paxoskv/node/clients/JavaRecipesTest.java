@@ -41,7 +41,7 @@ class JavaRecipesTest {
 
     @Test
     void theRecipesForJetcdCompile(@TempDir Path classes) throws IOException {
-        compile(EXAMPLES.resolve("java"), "25", System.getProperty("java.class.path"), classes);
+        compile(EXAMPLES.resolve("java"), System.getProperty("java.class.path"), classes);
 
         assertThat(classes.resolve("Recipes.class")).exists();
     }
@@ -91,13 +91,13 @@ class JavaRecipesTest {
             }
         }
 
-        compile(sources, "17", clientLibraries(), classes);
+        compile(sources, clientLibraries(), classes);
     }
 
     /** Returns the class path of the recipes. */
     static String compileForClient(Path classes) throws IOException {
         String libraries = clientLibraries();
-        compile(EXAMPLES.resolve("java-client/src"), "17", libraries, classes);
+        compile(EXAMPLES.resolve("java-client/src"), libraries, classes);
         return classes + File.pathSeparator + libraries;
     }
 
@@ -111,11 +111,11 @@ class JavaRecipesTest {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static void compile(Path sources, String release, String libraries, Path classes) throws IOException {
+    private static void compile(Path sources, String libraries, Path classes) throws IOException {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         try (Stream<Path> files = Files.list(sources)) {
             String[] arguments = Stream.concat(
-                            Stream.of("--release", release, "-proc:none", "-cp", libraries, "-d", classes.toString()),
+                            Stream.of("-proc:none", "-cp", libraries, "-d", classes.toString()),
                             files.map(Path::toString).filter(name -> name.endsWith(".java")))
                     .toArray(String[]::new);
             int exitCode = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments);

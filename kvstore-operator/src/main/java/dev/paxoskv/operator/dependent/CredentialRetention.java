@@ -89,7 +89,7 @@ public final class CredentialRetention {
                 }
             }
         }
-        return rejected;
+        return List.copyOf(rejected);
     }
 
     private void keepSecret(String secret) {

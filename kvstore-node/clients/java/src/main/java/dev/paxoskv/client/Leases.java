@@ -47,7 +47,7 @@ public final class Leases {
 
     /** Ends a lease and deletes its keys. Does nothing if it has ended. */
     public void revoke(String id) {
-        var unused = rest.find(LeaseCalls.revoke(Arguments.inPath(id)).hedged());
+        var _ = rest.find(LeaseCalls.revoke(Arguments.inPath(id)).hedged());
     }
 
     public Optional<LeaseInfo> find(String id) {

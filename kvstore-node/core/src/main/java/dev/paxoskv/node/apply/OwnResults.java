@@ -30,7 +30,7 @@ public final class OwnResults {
                         machine.view().revision(), session, member, machine.incarnation(member)))));
         replies.forEach((sequence, reply) ->
                 kept.add(new CommandResult<>(session, sequence, new ApplyOutcome.Applied<>(reply))));
-        return kept;
+        return List.copyOf(kept);
     }
 
     /** Returns the result of a command that was applied or rejected. */

@@ -247,7 +247,7 @@ public final class PackedMap extends PackedView {
         }
         List<Row> links = new ArrayList<>(writeSplit(level, lowerLimit, rows.subList(0, half)));
         links.addAll(writeSplit(level, limit, rows.subList(half, rows.size())));
-        return links;
+        return List.copyOf(links);
     }
 
     /**

@@ -53,7 +53,7 @@ final class CommandQueue {
             }
         }
         if (waitingBytes + bytes > tuning.pendingBytes()) {
-            return added;
+            return List.copyOf(added);
         }
         for (Command command : added) {
             waiting.addLast(command);

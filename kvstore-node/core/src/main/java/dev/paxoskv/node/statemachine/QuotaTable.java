@@ -136,7 +136,7 @@ final class QuotaTable {
             int shorter = next.getKey().length - 1;
             next = shorter < 0 ? null : Keys.longestPrefix(quotas, Arrays.copyOf(key, shorter));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** The changes so far are final. */

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Places {
     private static final int MAX_WAITING = 1024;
 
+    @SuppressWarnings("UndefinedEquals") // each caller has its own future
     private final SequencedSet<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
     private int free;
 

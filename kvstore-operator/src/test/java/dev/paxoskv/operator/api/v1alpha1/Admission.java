@@ -161,7 +161,7 @@ public final class Admission {
 
     /** CEL with the functions of the Kubernetes quantity library that the rules use. A quantity is a number here. */
     private static Cel cel() {
-        return CelFactory.standardCelBuilder()
+        return CelFactory.plannerCelBuilder()
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
                 .addVar("self", SimpleType.DYN)
                 .addVar("oldSelf", SimpleType.DYN)

@@ -62,7 +62,7 @@ final class DiskDefects {
                     persist.id(),
                     persist.records(),
                     persist.sendAfterSync().stream().filter(which.negate()).toList()));
-            return effects;
+            return List.copyOf(effects);
         }
     }
 

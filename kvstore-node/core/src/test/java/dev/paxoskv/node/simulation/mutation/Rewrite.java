@@ -42,7 +42,7 @@ abstract class Rewrite implements Tamper {
         }
         List<SessionInput<Reply>> inputs = new ArrayList<>();
         received(envelope).forEach(each -> inputs.add(new SessionInput.Received<>(each)));
-        return inputs;
+        return List.copyOf(inputs);
     }
 
     private List<SessionEffect<Reply>> rewrite(SessionEffect<Reply> effect) {
@@ -51,7 +51,7 @@ abstract class Rewrite implements Tamper {
         }
         List<SessionEffect<Reply>> effects = new ArrayList<>();
         done(protocol).forEach(each -> effects.add(new SessionEffect.Protocol<>(each)));
-        return effects;
+        return List.copyOf(effects);
     }
 
     static Envelope with(Envelope envelope, Message message) {

@@ -172,7 +172,7 @@ final class HttpConnection implements Closeable, HttpBody.Connection {
         out.write(bytes, 0, first);
         for (int start = first; start < bytes.length; start += PART_BYTES) {
             CompletableFuture<Void> taken = new CompletableFuture<>();
-            var unused = taken.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+            var _ = taken.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .whenComplete((nothing, late) -> {
                         if (late != null) {
                             close(transport);

@@ -163,7 +163,7 @@ final class Race implements AutoCloseable {
             return null;
         }
         Start open = running.keySet().iterator().next();
-        var unused = running.remove(open);
+        var _ = running.remove(open);
         return new Attempt(open.route(), lastStart, null, new SocketTimeoutException("the request timed out"));
     }
 

@@ -21,7 +21,7 @@ final class ReplyReader {
             throws IOException {
         String line = firstLine;
         while (status(line) < OK) {
-            var unused = headers(in);
+            var _ = headers(in);
             line = HttpBody.line(in);
         }
         int status = status(line);

@@ -54,7 +54,7 @@ final class Routes {
     boolean isSingle() {
         if (endpoints.size() == 1 && isUnresolved()) {
             try {
-                var unused = resolve(new Route(endpoints.get(0), 0), Endpoints.host(endpoints.get(0)));
+                var _ = resolve(new Route(endpoints.get(0), 0), Endpoints.host(endpoints.get(0)));
             } catch (UnknownHostException e) {
                 // the connection reports it
             }

@@ -160,7 +160,7 @@ final class SessionWrites {
 
         void revoke(RestClient client) {
             try {
-                var unused = new Failover(client, () -> SessionCalls.close(id), new Deadline(client.limits())).run();
+                var _ = new Failover(client, () -> SessionCalls.close(id), new Deadline(client.limits())).run();
             } catch (RuntimeException e) {
                 // it expires
             }

@@ -87,7 +87,7 @@ public final class WatchMonitor {
         started = false;
         expected = 0;
         if (ofMember != 0 && ofMember < highest) {
-            var unused = sample();
+            var _ = sample();
         }
         saw(ofMember);
     }

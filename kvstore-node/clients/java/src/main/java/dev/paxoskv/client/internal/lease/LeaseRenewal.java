@@ -109,7 +109,7 @@ public final class LeaseRenewal implements AutoCloseable {
     /** The interrupt also ends a request that waits for a node. */
     private void runUntilEnd(String name, Runnable task) {
         Thread thread = Daemons.start(name, task);
-        var unused = end.whenComplete((nothing, lost) -> thread.interrupt());
+        var _ = end.whenComplete((nothing, lost) -> thread.interrupt());
     }
 
     /** Also counts the lease as lost when the key of its lock is gone. The checks cannot delay a renewal. */
