@@ -26,7 +26,7 @@ final class HelpTopics {
 
             Decoding has these limits:
 
-            - PaxosKV knows the built-in kinds of Kubernetes 1.37, and reads custom resources in JSON and CBOR. A \
+            - PaxosKV knows the built-in kinds of Kubernetes 1.38, and reads custom resources in JSON and CBOR. A \
             field that is unknown, or has unexpected content, has its protobuf number as its name. An unknown kind \
             has names only in its metadata.
             - An object that the API server has encrypted appears as a comment that names the provider and the \
