@@ -48,7 +48,7 @@ run_part() {
   local day=$(($(date +%s) / 86400))
   case $1 in
     comparison) install_package ip iproute2 && compare_behavior --seeds "${day}00-${day}99" firewall ;;
-    client-libraries) install_node && kvstore-node/src/bench/client-libraries ;;
+    client-libraries) kvstore-node/src/bench/client-libraries ;;
     etcd-suites) install_package ip iproute2 && kvstore-node/src/bench/etcd-suites --jobs 2 ;;
     kernels) install_emulator && deploy/releasing/check-kernels "$RELEASE_FILES" ;;
     kubelets*) kvstore-operator/src/e2e/check "$1" ;;

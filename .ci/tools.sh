@@ -12,8 +12,6 @@ install_linters() {
   install_package shellcheck shellcheck
   python3 -m venv target/linters
   target/linters/bin/pip install --quiet --disable-pip-version-check --requirement .ci/requirements.txt
-  install_node
-  install_go
   install_actionlint
   cp .ci/package.json target/linters/
   npm install --prefix target/linters --ignore-scripts --no-audit --no-fund --loglevel error >/dev/null
@@ -25,19 +23,6 @@ install_python_runtimes() {
   [ -x target/linters/bin/pip ] || python3 -m venv target/linters
   target/linters/bin/pip install --quiet --disable-pip-version-check --no-compile \
     --requirement kvstore-node/src/test/resources/clients/requirements.txt
-}
-
-# ESLint needs Node.js 20.19, which is newer than that of Debian 12.
-install_node() {
-  PATH=$PWD/target/node/bin:$PATH
-  { command -v npm && node --eval 'process.exit(process.features.require_module ? 0 : 1)'; } >/dev/null ||
-    micromamba create --yes --quiet --prefix "$PWD/target/node" --channel conda-forge nodejs=24
-}
-
-install_go() {
-  PATH=$PWD/target/go/bin:$PATH
-  { command -v gofmt && go -C kvstore-node/src/bench/suites/etcd list -m; } >/dev/null 2>&1 ||
-    micromamba create --yes --quiet --prefix "$PWD/target/go" --channel conda-forge 'go-nocgo>=1.26'
 }
 
 install_actionlint() {
@@ -105,7 +90,6 @@ skip() {
 
 # The tests of the full tier are skipped if their tool is missing.
 install_tools_of_full_tier() {
-  install_go
   PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/kubernetes/bin:$PWD/target/vault/bin
   command -v weed >/dev/null ||
     micromamba create --yes --quiet --prefix "$PWD/target/seaweedfs" --channel conda-forge seaweedfs ||
@@ -114,7 +98,6 @@ install_tools_of_full_tier() {
     micromamba create --yes --quiet --prefix "$PWD/target/kubernetes" --channel conda-forge kubernetes-server=1.34.3 ||
     skip "tests with the API server of Kubernetes" kube-apiserver
   install_etcd || skip "tests with etcd and etcdctl" etcd
-  install_node || skip "tests of the manual's site" Node.js
   install_package nft nftables || skip "tests of network faults" nftables
   install_package nginx nginx || skip "tests behind nginx" nginx
   install_package haproxy haproxy || skip "tests behind HAProxy" haproxy

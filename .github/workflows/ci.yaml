@@ -90,9 +90,12 @@ jobs:
           distribution: temurin
           java-version: "25"
           check-latest: true # a tarball contains this Java
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
       - uses: azure/setup-helm@v5
       - name: Install the newest packages for the native image
-        run: sudo apt-get update && sudo apt-get install --yes busybox-static ca-certificates libc6 zlib1g python3-venv
+        run: sudo apt-get update && sudo apt-get install --yes busybox-static ca-certificates libc6 zlib1g
       - run: .ci/release build "$TAG" "$REPOSITORY" ${{ matrix.arch }}
         env:
           TAG: ${{ github.ref_type == 'tag' && github.ref_name || 'trial' }}
@@ -142,6 +145,9 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
       - uses: mamba-org/setup-micromamba@v3
       - run: ./mvnw --batch-mode --no-transfer-progress -Dsbom -Dmaven.test.skip=true package
       - run: .ci/scan product

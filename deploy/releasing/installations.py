@@ -1,7 +1,5 @@
 """Three members from a tarball or an image, set up as in src-docs/operations/install-on-servers.md, on loopback."""
 
-from __future__ import annotations
-
 import abc
 import contextlib
 import json

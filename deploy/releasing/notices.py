@@ -1,7 +1,5 @@
 """Checks that the files of a release carry the licenses of what they contain. It starts nothing."""
 
-from __future__ import annotations
-
 import json
 import re
 import tarfile

@@ -3,8 +3,6 @@
 Whoever registers that name could supply the images and the runbooks. It searches all bytes, also in nested archives.
 """
 
-from __future__ import annotations
-
 import argparse
 import gzip
 import io

@@ -8,6 +8,16 @@ runs:
         distribution: temurin
         java-version: "25"
         cache: maven
+    - uses: actions/setup-python@v6
+      with:
+        python-version: "3.15"
+    - uses: actions/setup-go@v6
+      with:
+        go-version: "1.27"
+        cache-dependency-path: "**/go.sum"
+    - uses: actions/setup-node@v6
+      with:
+        node-version: "26"
     - uses: mamba-org/setup-micromamba@v3
     # Ubuntu restricts user namespaces, and the tests that need them would be skipped.
     - shell: bash

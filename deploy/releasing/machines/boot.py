@@ -1,7 +1,5 @@
 """The kernel, initial RAM disk and root file system with which a guest boots."""
 
-from __future__ import annotations
-
 import lzma
 import re
 import shutil

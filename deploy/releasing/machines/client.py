@@ -1,7 +1,5 @@
 """A client of one node. It runs on the host, so that it needs no emulation, and outlives a power cut."""
 
-from __future__ import annotations
-
 import http.client
 import json
 import ssl

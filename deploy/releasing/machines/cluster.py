@@ -1,7 +1,5 @@
 """Three members with TLS form a cluster and serve, and one of them restarts."""
 
-from __future__ import annotations
-
 from base64 import b64decode, b64encode
 from contextlib import closing
 

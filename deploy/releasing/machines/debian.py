@@ -1,7 +1,5 @@
 """Debian's kernels and base system for the guests, unpacked into a cache. The packages of the host stay as they are."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

@@ -4,8 +4,6 @@ With a plain file as its disk, a killed QEMU would keep every write that left th
 The protocol: https://github.com/NetworkBlockDevice/nbd/blob/master/doc/proto.md
 """
 
-from __future__ import annotations
-
 import random
 import socket
 import struct

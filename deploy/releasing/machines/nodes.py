@@ -1,7 +1,5 @@
 """Nodes in a guest: their settings, and what must hold for each of them, whatever started it."""
 
-from __future__ import annotations
-
 import abc
 import re
 import time

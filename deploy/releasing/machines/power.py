@@ -4,8 +4,6 @@ One node has its data on ext4, and one on XFS. Each is a cluster of its own, so 
 lost write.
 """
 
-from __future__ import annotations
-
 import itertools
 import random
 import threading
@@ -118,10 +116,10 @@ def recover(machine: Machine, work: Workspace, program: Program, volumes: Sequen
     machine.run("; ".join(f"echo 360000 >/proc/sys/{timer}_centisecs" for timer in WRITEBACK_TIMERS))
     program.install(machine)
     nodes = [Process(machine, f"node-on-{volume.file_system}", volume.place, work.etc) for volume in volumes]
-    for node, volume in zip(nodes, volumes):
+    for node, volume in zip(nodes, volumes, strict=False):
         volume.mount(machine)
         node.start(program, {**member_settings(volume.file_system, 0), **cut.settings})
-    for node, volume in zip(nodes, volumes):
+    for node, volume in zip(nodes, volumes, strict=False):
         node.await_ready()
         with node.client() as client:
             require_survival(node.name, volume.acknowledged, client.contents())
@@ -130,14 +128,15 @@ def recover(machine: Machine, work: Workspace, program: Program, volumes: Sequen
 
 def check_power_cuts(system: System, work: Workspace, program: Program, cuts: int, seed: int) -> None:
     chance = random.Random(f"{seed} {system.version}")
-    volumes = [create_volume(work, name, device) for name, device in zip(FORMATS, ("/dev/vdc", "/dev/vdd"))]
+    devices = zip(FORMATS, ("/dev/vdc", "/dev/vdd"), strict=True)
+    volumes = [create_volume(work, name, device) for name, device in devices]
     files, disks = work.pack(), [volume.disk for volume in volumes]
     for number in range(cuts + 1):
         cut = CUTS[number % len(CUTS)]
         with booted(system, files, work.ports, disks) as machine:
             nodes = recover(machine, work, program, volumes, cut)
             if number < cuts:
-                Load(machine, list(zip(nodes, volumes)), chance).run_until_cut()
+                Load(machine, list(zip(nodes, volumes, strict=False)), chance).run_until_cut()
         for disk in disks:
             disk.lose_power(cut.surviving_share, chance)
     counts = ", ".join(f"{len(volume.acknowledged)} on {volume.file_system}" for volume in volumes)

@@ -1,7 +1,5 @@
 """The native executable of a release, from its tarball or from the files of its image, as a process in a guest."""
 
-from __future__ import annotations
-
 import abc
 import json
 import shlex

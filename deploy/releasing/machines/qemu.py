@@ -1,7 +1,5 @@
 """A virtual machine. It cannot reach any network, and the host reaches its ports on 127.0.0.1."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -1,7 +1,5 @@
 """One node runs under systemd, installed with the commands of the packed manual, and stops without a failure."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The directory of one check on the host."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import asdict

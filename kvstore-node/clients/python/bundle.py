@@ -3,8 +3,6 @@
 Run `python3 bundle.py` after each change of the modules. A test fails if paxoskv.py is out of date.
 """
 
-from __future__ import annotations
-
 import ast
 import graphlib
 from collections import Counter
@@ -50,15 +48,15 @@ def library_imports(modules: list[Module]) -> str:
     for node in (node for module in modules for node in module.imports):
         if isinstance(node, ast.Import):
             plain.update(alias.name for alias in node.names)
-        elif isinstance(node, ast.ImportFrom) and not node.level and node.module not in (None, "__future__"):
+        elif isinstance(node, ast.ImportFrom) and not node.level and node.module:
             names = {alias.name for alias in node.names}
-            named.setdefault(str(node.module), set()).update(names)
+            named.setdefault(node.module, set()).update(names)
     lines = [f"import {name}" for name in sorted(plain)]
     for library, names in sorted(named.items()):
         line = f"from {library} import {', '.join(sorted(names))}"
         wrapped = [f"from {library} import (", *(f"    {name}," for name in sorted(names)), ")"]
         lines += [line] if len(line) <= LINE_LENGTH else wrapped
-    return "\n".join(["from __future__ import annotations", "", *lines])
+    return "\n".join(lines)
 
 
 def bundle() -> str:

@@ -1,7 +1,5 @@
 """Tests that `async for` and `async with` lose no change and leave no lease behind when they are canceled."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from unittest import IsolatedAsyncioTestCase

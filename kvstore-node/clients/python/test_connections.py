@@ -1,7 +1,5 @@
 """Tests that connections are reused, and that this never sends a write twice."""
 
-from __future__ import annotations
-
 import copy
 import pickle
 import select
@@ -96,7 +94,7 @@ class ConnectionTest(WithNode):
                 for self.now, size in (20, 10), (40, 10), (60, 9):
                     self.assertEqual(bytes(size), response.read(size))
                 self.now = 70
-                self.assertRaises(socket.timeout, response.read, 1)
+                self.assertRaises(TimeoutError, response.read, 1)
 
     def test_the_outcome_in_a_response_counts_more_than_its_status(self) -> None:
         self.node.fault = lambda method, path: problem(429, "overloaded", "unknown")

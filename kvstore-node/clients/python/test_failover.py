@@ -1,13 +1,11 @@
 """Tests calls while members hang, refuse, or belong to another cluster. No member that hangs ever answers."""
 
-from __future__ import annotations
-
 import json
 import queue
 import socket
 import ssl
 import threading
-from typing import Callable
+from collections.abc import Callable
 from unittest import mock
 
 from paxoskv import Client, OutcomeUnknown, Unavailable
@@ -151,7 +149,7 @@ class FailoverTest(WithMembers):
         with mock.patch("socket.getaddrinfo", lambda *_, **__: answered.wait(LIMIT) and []):
             with self.assertRaises(Unavailable) as caught:
                 Client(self.node.url, 0.05).put("k", "v")
-        self.assertIsInstance(caught.exception.__cause__.__cause__, socket.timeout)
+        self.assertIsInstance(caught.exception.__cause__.__cause__, TimeoutError)
 
     def test_a_handshake_that_hangs_is_passed(self) -> None:
         self.freeze()

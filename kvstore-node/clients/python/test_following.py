@@ -1,7 +1,5 @@
 """Tests watches, copies and observers."""
 
-from __future__ import annotations
-
 import queue
 import sys
 import threading

@@ -1,7 +1,5 @@
 """Tests arguments and variables as people write them, and the advice in errors."""
 
-from __future__ import annotations
-
 import json
 import os
 import ssl

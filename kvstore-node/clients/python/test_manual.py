@@ -1,7 +1,5 @@
 """Runs the code of the manual and the recipes against the empty cluster at TEST_ENDPOINTS, as PythonManualIT does."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 import os

@@ -1,12 +1,10 @@
 """Tests the requests and results of transactions, history, status, leases and limits."""
 
-from __future__ import annotations
-
 import json
 import os
 import time
 import unittest
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from unittest import mock
 from urllib.parse import parse_qs, urlsplit
 
@@ -211,4 +209,4 @@ class PointsInTimeTest(WithAnswers):
 
         times = [change.time for change in self.client.history("a")]
 
-        self.assertEqual(times, [datetime(2026, 3, 1, 10, 42, 7, tzinfo=timezone.utc), None])
+        self.assertEqual(times, [datetime(2026, 3, 1, 10, 42, 7, tzinfo=UTC), None])

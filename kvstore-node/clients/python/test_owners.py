@@ -1,7 +1,5 @@
 """Tests that leases and locks survive faults, and that their owners learn of a loss. The tests move the clock."""
 
-from __future__ import annotations
-
 import pickle
 import threading
 from unittest import mock

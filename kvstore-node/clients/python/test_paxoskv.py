@@ -1,7 +1,5 @@
 """Tests of paxoskv.py against a small server in this process that follows REST v1 as documented."""
 
-from __future__ import annotations
-
 import json
 import sys
 import threading

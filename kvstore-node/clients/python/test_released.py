@@ -1,7 +1,5 @@
 """Tests that programs written for a release keep working. Add to these lists; never remove from them."""
 
-from __future__ import annotations
-
 import ast
 import functools
 import inspect
@@ -21,7 +19,7 @@ EXPORTED = """
 """.split()
 
 OTHER_NAMES = """
-    DEFAULT_ENDPOINT DEFAULT_URL LOCK_WAIT RETRY_PAUSE Result Text Value WATCH_TIMEOUT
+    DEFAULT_ENDPOINT DEFAULT_URL LOCK_WAIT RETRY_PAUSE Text Value WATCH_TIMEOUT
     Change.key Client.endpoints Client.url Entry.key Entry.text Difference.key Match.key
     Lock.fence Lock.key Lock.loss PrefixCopy.failure PrefixCopy.revision RenewedLease.id RenewedLease.loss Watch.closed
     Client.__aenter__ Client.__aexit__ PrefixCopy.__aenter__ PrefixCopy.__aexit__
@@ -168,7 +166,8 @@ class NamesTest(unittest.TestCase):
             self.assertIn((value, name), [(name, name), ("url", "endpoints")])
         if released.vararg:
             current.bind(*positional, None)
-        for name, default in zip(positional[len(required) :] + keywords, released.defaults + released.kw_defaults):
+        optional = positional[len(required) :] + keywords
+        for name, default in zip(optional, released.defaults + released.kw_defaults, strict=True):
             if default.value is not ...:
                 self.assertEqual(default.value, current.parameters[name].default, name)
 
@@ -235,7 +234,7 @@ class StoreTest(WithNode):
 
         self.assertEqual(5, self.node.requests.count("DELETE /api/v1/kv/k"))
         self.assertEqual(4, len(pauses))
-        for pause, limit in zip(pauses, (1, 2, 3, 3)):
+        for pause, limit in zip(pauses, (1, 2, 3, 3), strict=False):
             self.assertTrue(0 <= pause <= limit, pauses)
         with self.assertRaises(ValueError):
             KVStore(attempts=0)

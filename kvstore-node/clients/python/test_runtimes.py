@@ -1,7 +1,5 @@
 """Runs programs that fork and fail over. TEST_PYTHON names an interpreter that has gevent and eventlet."""
 
-from __future__ import annotations
-
 import itertools
 import os
 import queue
@@ -13,17 +11,26 @@ import tempfile
 import threading
 import time
 import unittest
+import warnings
+from concurrent.futures import ProcessPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 from unittest import mock
 
-from paxoskv import _Forks
+from paxoskv import Client, _Forks
 from test_failover import LIMIT, WithMembers
 from test_following import put, started
 from test_operations import ok
 
 PROGRAMS = Path(__file__).resolve().parents[2] / "src/test/resources/clients"
 GREEN_PYTHON = os.environ.get("TEST_PYTHON", "")
+
+
+def fork() -> int:
+    """Forks although threads run, as a server that preloads its application does."""
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", r"This process .* is multi-threaded, use of fork\(\)", DeprecationWarning)
+        return os.fork()
 
 
 @unittest.skipUnless(hasattr(os, "fork"), "needs fork")
@@ -51,7 +58,7 @@ class RuntimeTest(WithMembers):
 
     def test_a_listener_is_resumed_except_in_a_child_that_it_forks(self) -> None:
         def resumed_in_child() -> int:
-            if not (child := os.fork()):
+            if not (child := fork()):
                 os._exit((copy._on_change is not None) + timers.start_new_thread.call_count)
             return os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
 
@@ -66,7 +73,7 @@ class RuntimeTest(WithMembers):
     def test_a_child_that_never_uses_a_copy_does_nothing(self) -> None:
         self.patch("_thread", timers := mock.Mock())
         copy = self.client.copy("", on_change=lambda _: None)
-        if not (child := os.fork()):
+        if not (child := fork()):
             os._exit(timers.start_new_thread.call_count + threading.active_count() - 1)
         self.assertEqual(0, os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
         copy.close()
@@ -75,7 +82,7 @@ class RuntimeTest(WithMembers):
         told: list[str] = []
         copy = self.client.copy("", on_change=lambda changes: told.extend(change.key for change in changes))
         self.streams.get(timeout=LIMIT)
-        if not (child := os.fork()):
+        if not (child := fork()):
             try:
                 copy.get("k")
                 self.until(lambda: told == ["k"])
@@ -85,6 +92,12 @@ class RuntimeTest(WithMembers):
         self.streams.get(timeout=LIMIT).emit(10, put("k"))
         self.assertEqual(0, os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
         self.assertEqual([], told, "only the stream of the child had the change")
+
+    def test_a_worker_of_the_default_start_method_uses_the_client_that_it_gets(self) -> None:
+        self.client.put("k", "parent")
+        with ProcessPoolExecutor(1) as pool:
+            pool.submit(Client.put, self.client, "k", "worker").result(LIMIT)
+        self.assertEqual("worker", self.client.get("k").text)
 
     def test_a_finalizer_may_use_the_client_inside_the_fork_hook(self) -> None:
         forks = _Forks()

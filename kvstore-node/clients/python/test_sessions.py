@@ -1,7 +1,5 @@
 """Tests exactly-once writes against members that keep the results of client sessions."""
 
-from __future__ import annotations
-
 import itertools
 import pickle
 from concurrent.futures import ThreadPoolExecutor

@@ -1,8 +1,6 @@
 """Tests diff, revert and search."""
 
-from __future__ import annotations
-
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from urllib.parse import parse_qs, urlsplit
 
 from paxoskv import Client, Compacted, Difference, Entry, KVError, Match, OutcomeUnknown, RevertResult, Unavailable
@@ -51,7 +49,7 @@ class DiffTest(WithAnswers):
 
     def test_points_can_be_times(self) -> None:
         self.answer_with(page())
-        noon = datetime(2026, 3, 1, 12, tzinfo=timezone.utc)
+        noon = datetime(2026, 3, 1, 12, tzinfo=UTC)
         self.client.diff("a", since=noon, until=timedelta(minutes=1))
         query = parse_qs(urlsplit(self.paths[0]).query)
         self.assertEqual((noon, ["-60000ms"]), (datetime.fromisoformat(query["from"][0]), query["to"]))

@@ -1,7 +1,5 @@
 """Kubernetes' API server on a cluster, for the measurements in this folder."""
 
-from __future__ import annotations
-
 import http.client
 import json
 import os

@@ -1,7 +1,5 @@
 """Certificates for the measurements in this folder: one for all nodes, and one for the user root."""
 
-from __future__ import annotations
-
 import pathlib
 import ssl
 import subprocess

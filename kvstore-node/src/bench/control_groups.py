@@ -1,7 +1,5 @@
 """Control groups of version 1 or 2 that limit the nodes of compare-etcd. Programs detect them as in a container."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import pathlib

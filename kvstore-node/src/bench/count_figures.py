@@ -1,7 +1,5 @@
 """Figures of compare-etcd that depend little on the machine: the frames, syncs and context switches of an operation."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import pathlib

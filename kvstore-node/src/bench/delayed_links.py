@@ -1,7 +1,5 @@
 """Delays TCP connections on loopback, as a network between zones does. Unlike netem, it needs no root and no module."""
 
-from __future__ import annotations
-
 import contextlib
 import queue
 import socket

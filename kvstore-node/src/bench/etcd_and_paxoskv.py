@@ -1,7 +1,5 @@
 """Clusters of etcd and of PaxosKV with the same interface, for compare-etcd: processes on free loopback ports."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os

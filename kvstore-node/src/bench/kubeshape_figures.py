@@ -1,7 +1,5 @@
 """Figures of compare-etcd for the storage traffic of a large Kubernetes: options, pairs of runs, and tables."""
 
-from __future__ import annotations
-
 import argparse
 import itertools
 import json
@@ -13,7 +11,6 @@ import sys
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TypeVar
 
 import control_groups
 import pairs
@@ -30,10 +27,9 @@ WARM_JVM = "warm-jvm"
 WARM_UP_WRITES = 65_000  # after these, the JIT compiler has little left to do
 ERRORS = (FAILED_WRITES, FAILED_READS, *CHECKS.values())
 
-Item = TypeVar("Item")
 
 
-def several(item: Callable[[str], Item]) -> Callable[[str], list[Item]]:
+def several[Item](item: Callable[[str], Item]) -> Callable[[str], list[Item]]:
     def comma_separated(text: str) -> list[Item]:
         return list(dict.fromkeys(map(item, text.split(","))))
 
@@ -130,7 +126,8 @@ def measure(options: argparse.Namespace) -> bool:
 
     correct = True
     for nodes in options.nodes:
-        runs = dict(zip(options.systems, pairs.run(partial(sample, nodes), options.systems, options.kubeshape_rounds)))
+        rounds = pairs.run(partial(sample, nodes), options.systems, options.kubeshape_rounds)
+        runs = dict(zip(options.systems, rounds, strict=True))
         samples = {name: [run.figures for run in of_system] for name, of_system in runs.items()}
         etcd = samples.pop("etcd", [])
         title = f"{nodes:,} nodes" + (f", {options.memory:,} MiB for a member" if options.memory else "")
@@ -159,6 +156,6 @@ def print_table(title: str, etcd: Sequence[Sample], paxoskv: Sequence[Sample]) -
     for name in ERRORS:
         sums = (f"{sum(sample[name] for sample in runs):,.0f}" if runs else "–" for runs in finished)
         pairs.print_row(name, *sums, "–", "–")
-    unfinished = [len(runs) - len(done) for runs, done in zip((etcd, paxoskv), finished)]
+    unfinished = [len(runs) - len(done) for runs, done in zip((etcd, paxoskv), finished, strict=False)]
     if any(unfinished):
         pairs.print_row("runs that ended early", *unfinished, "–", "–")

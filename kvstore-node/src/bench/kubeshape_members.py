@@ -1,7 +1,5 @@
 """The cluster of the figure "kubeshape" of compare-etcd, which is the same for etcd and for `paxoskv etcd`."""
 
-from __future__ import annotations
-
 import pathlib
 import re
 import shutil
@@ -130,7 +128,7 @@ class Members(Etcd):
     def add(self, via: int, node: int) -> None:
         """Adds a learner with an empty disk, in the place of a removed member or after all. Ends when it is a voter."""
         if node == len(self.processes):
-            for ports, port in zip((self.peer_ports, self.grpc_ports), free_ports(2)):
+            for ports, port in zip((self.peer_ports, self.grpc_ports), free_ports(2), strict=False):
                 ports.append(port)
         member = self.change(via, "add", {"peerURLs": [self.peer_url(node)], "isLearner": True})["member"]["ID"]
         self.joined.add(node)

@@ -1,7 +1,5 @@
 """One run of the figure "kubeshape" of compare-etcd: the members, their client, and the phases of the load."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json
@@ -259,7 +257,7 @@ class Run:
     def limited(self, cores: float) -> Iterator[None]:
         """The members join their groups only here, because groups change how Linux shares the processors."""
         try:
-            for group, process in zip(self.cpu_groups, self.members.processes):
+            for group, process in zip(self.cpu_groups, self.members.processes, strict=False):
                 (group / "cgroup.procs").write_text(str(process.pid))
             for group in self.cpu_groups:
                 control_groups.limit_cpu(group, cores)

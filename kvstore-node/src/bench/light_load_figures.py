@@ -1,7 +1,5 @@
 """Figures of compare-etcd for lightly loaded clusters: idle, at fixed rates, and behind Kubernetes' API server."""
 
-from __future__ import annotations
-
 import argparse
 import functools
 import itertools
@@ -99,7 +97,7 @@ def objects(cluster: Cluster, server: ApiServer, seconds: int) -> Sample:
     def client(number: int) -> list[float]:
         connection, latencies = server.connect(), []
         turns = range(number, seconds * API_RATE, CLIENTS)
-        for turn, request in zip(turns, lives_of_objects(f"o{started:.0f}-{number}")):
+        for turn, request in zip(turns, lives_of_objects(f"o{started:.0f}-{number}"), strict=False):
             due = started + turn / API_RATE
             time.sleep(max(0.0, due - time.monotonic()))
             status, answer = send(connection, *request)

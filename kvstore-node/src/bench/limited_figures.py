@@ -1,7 +1,5 @@
 """Figures of compare-etcd under a CPU limit: the start of one node, and its first seconds under a light load."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess

@@ -1,7 +1,5 @@
 """A cluster of deploy/local/up, for the measurements in this folder: its processes, and the status of its nodes."""
 
-from __future__ import annotations
-
 import json
 import os
 import pathlib

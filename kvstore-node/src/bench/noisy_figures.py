@@ -1,7 +1,5 @@
 """Figures of compare-etcd for a noisy neighbor: what two quiet clients get while another client floods a member."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json
@@ -131,7 +129,7 @@ def measure(options: argparse.Namespace) -> bool:
             cells = [pairs.cell(samples, name) for name in ("useful", "same", "other")]
             pairs.print_row(FLOODS[flood], *cells, " : ".join(errors(each, leases=True) for each in quiet))
             fair &= is_fair(quiet, options)
-            for cluster, of_system in zip(clusters, samples) if flood == "txns" else ():
+            for cluster, of_system in zip(clusters, samples, strict=False) if flood == "txns" else ():
                 capacities[cluster.name] = statistics.median(each["useful"] for each in of_system)
     return fair
 

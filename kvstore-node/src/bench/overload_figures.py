@@ -1,7 +1,5 @@
 """Figures of compare-etcd for overload: what a cluster still serves when a client offers ten times its capacity."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import os
@@ -54,7 +52,7 @@ def measure(options: argparse.Namespace) -> bool:
             continue
         systems = noisy.systems(options)
         rounds = pairs.run(partial(sample, protocol, options), systems, options.rounds)
-        figures, floods, quiet, probes = zip(*(zip(*of_system) for of_system in rounds))
+        figures, floods, quiet, probes = zip(*(zip(*of_system, strict=False) for of_system in rounds), strict=False)
         title = f"{REQUESTS[options.flood_request]} over {PROTOCOLS[protocol]}, nodes with {options.cpus:g} cores"
         pairs.print_header(title, " : ".join(system.name for system in systems))
         pairs.print_figures(figures)
@@ -81,7 +79,7 @@ def sample(protocol: str, options: argparse.Namespace, system: type[Cluster]) ->
             noisy.run_client(options, "prepare", ports[node], 0, 0)
         if isinstance(cluster, PaxosKv) and not cluster.executable:  # a JVM would compile for minutes within its limit
             noisy.run_client(options, role, ports[node], options.warm_up, 0)
-        for group, process in zip(groups, cluster.processes):
+        for group, process in zip(groups, cluster.processes, strict=False):
             stack.callback(process.kill)  # a flooded node is slow to stop
             (group / "cgroup.procs").write_text(str(process.pid))
             pin = ["taskset", "-a", "-c", "-p", ",".join(map(str, processors[:half])), str(process.pid)]

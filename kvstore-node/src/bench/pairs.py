@@ -1,24 +1,22 @@
 """Measures etcd and PaxosKV in alternating pairs, and formats the figures for the tables of compare-etcd."""
 
-from __future__ import annotations
-
 import math
 import statistics
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 LEAST_PAIRS = 3
 CLIENT_WARM_UP = 3  # seconds, for the JVM of the load generator
 later_warm_up = CLIENT_WARM_UP  # seconds before a sample of warm nodes; less with a native load generator
 
-System = TypeVar("System")
-Result = TypeVar("Result")
 Bench = Callable[..., dict[str, Any]]  # runs `paxoskv bench`
 Sample = dict[str, float]
 Samples = Sequence[Sequence[Mapping[str, float]]]  # for each system, those of all rounds
 
 
-def run(sample: Callable[[System], Result], systems: Sequence[System], rounds: int) -> list[list[Result]]:
+def run[System, Result](
+    sample: Callable[[System], Result], systems: Sequence[System], rounds: int
+) -> list[list[Result]]:
     """For each system, the results of all rounds. The other system begins each pair."""
     results: list[list[Result]] = [[] for _ in systems]
     for pair in range(rounds):
@@ -27,7 +25,7 @@ def run(sample: Callable[[System], Result], systems: Sequence[System], rounds: i
     return results
 
 
-def run_warm(
+def run_warm[System, Result](
     sample: Callable[[System, int], Result], systems: Sequence[System], rounds: int, warm_up: int
 ) -> list[list[Result]]:
     """The same, and `sample` gets its seconds of warm-up: after the first pair, only the client needs some."""
@@ -52,7 +50,8 @@ def cell(samples: Samples, name: str) -> str:
         return "–"
     values = [[sample[name] for sample in rounds] for rounds in samples]
     medians = " : ".join(number(statistics.median(each)) for each in values)
-    defined = [(etcd, paxoskv) for etcd, paxoskv in zip(*values) if etcd or paxoskv] if len(values) == 2 else []
+    paired = zip(*values, strict=False) if len(values) == 2 else ()
+    defined = [(etcd, paxoskv) for etcd, paxoskv in paired if etcd or paxoskv]
     ratios = [paxoskv / etcd if etcd and paxoskv < math.inf else math.inf for etcd, paxoskv in defined]
     if not ratios or statistics.median(ratios) == math.inf:
         return medians
@@ -63,7 +62,8 @@ def cell(samples: Samples, name: str) -> str:
 def columns(etcd: Sequence[Sample], paxoskv: Sequence[Sample], name: str) -> list[str]:
     """The same in four cells: both medians, the median ratio and its range. A run without the figure has no ratio."""
     values = [[sample[name] for sample in rounds if name in sample] for rounds in (etcd, paxoskv)]
-    ratios = [ours[name] / theirs[name] for theirs, ours in zip(etcd, paxoskv) if theirs.get(name) and name in ours]
+    paired = zip(etcd, paxoskv, strict=False)
+    ratios = [ours[name] / theirs[name] for theirs, ours in paired if theirs.get(name) and name in ours]
     spread = f"{number(min(ratios))} to {number(max(ratios))}" if len(ratios) > 1 else "–"
     return [*(number(statistics.median(each)) if each else "–" for each in (*values, ratios)), spread]
 

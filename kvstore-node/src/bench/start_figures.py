@@ -1,7 +1,5 @@
 """Figures of compare-etcd after a start: a new cluster under load, and a follower beside busy nodes."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import time

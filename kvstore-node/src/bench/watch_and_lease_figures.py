@@ -1,7 +1,5 @@
 """Figures of compare-etcd for watches, leases and pages."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import pathlib

@@ -4,8 +4,6 @@ It runs in a pod. Each line of its input has an address, and after a space a por
 the end of the input, it prints how often each address gave each answer.
 """
 
-from __future__ import annotations
-
 import http.client
 import itertools
 import json

@@ -5,8 +5,6 @@ Host. It answers each line when a new write has succeeded and both locks have an
 After the line "stop", it prints a report.
 """
 
-from __future__ import annotations
-
 import base64
 import http.client
 import itertools
@@ -125,7 +123,7 @@ def main() -> None:
     report = {
         "acknowledged": len(writer.revisions),
         "lost": writer.lost(),
-        "pauses": [round(b - a, 1) for a, b in zip(writer.times, writer.times[1:]) if b - a > 1],
+        "pauses": [round(b - a, 1) for a, b in itertools.pairwise(writer.times) if b - a > 1],
         "owners": [len(terms) for terms in locks],
         "overlaps": sum(b[0] < a[1] for terms in locks for a, b in itertools.combinations(terms, 2)),
     }

@@ -6,9 +6,8 @@ An address can end with a port, and the credentials can have a token instead of 
 It prints "writing" when each client has written, and at the end a report.
 """
 
-from __future__ import annotations
-
 import http.client
+import itertools
 import json
 import ssl
 import sys
@@ -98,7 +97,7 @@ def stored(address: str, context: ssl.SSLContext, prefix: str) -> dict[str, str]
 
 def longest_pause(times: Iterable[float]) -> float:
     ordered = sorted(times)
-    return round(max((later - earlier for earlier, later in zip(ordered, ordered[1:])), default=0), 2)
+    return round(max((later - earlier for earlier, later in itertools.pairwise(ordered)), default=0), 2)
 
 
 def main() -> None:

@@ -21,12 +21,10 @@ With --churn, an empty cluster gets a load like that of Kubernetes instead: keys
 deletes and compactions. The check fails if index, disk, memory or live heap grow by more than 20 % after the second
 compaction. "Used" is paxoskv_space_used_bytes. The live heap is the least that a collection has left in the period.
 
-Requires Linux and Python 3.9 or later; --etcd also requires etcd, etcdctl and etcdutl 3.6 or later (ETCD names the
+Requires Linux and Python 3.15 or later; --etcd also requires etcd, etcdctl and etcdutl 3.6 or later (ETCD names the
 server). The restore needs memory and disk for one more node, and for the backup. Builds PaxosKV if necessary.
 Uses free loopback ports and stops only its own processes.
 """
-
-from __future__ import annotations
 
 import argparse
 import contextlib

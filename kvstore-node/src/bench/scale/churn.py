@@ -1,7 +1,5 @@
 """A load like that of Kubernetes, to see whether index, disk and memory stay flat."""
 
-from __future__ import annotations
-
 import argparse
 import base64
 import collections

@@ -1,7 +1,5 @@
 """The keys and values of the store. Both follow from the number of a key, so that any read can be verified."""
 
-from __future__ import annotations
-
 import array
 import random
 from collections.abc import Callable
@@ -48,7 +46,7 @@ class Dataset:
     def require_page(self, page: Json, numbers: range) -> None:
         """Requires that a response has exactly these keys, with their values."""
         found = page.get("kvs", [])
-        for number, kv in zip(numbers, found):
+        for number, kv in zip(numbers, found, strict=False):
             if kv["key"] != self.key(number):
                 raise CheckFailed(f"a page has another key in place of key {number}")
             if kv.get("value") != self.value(number):

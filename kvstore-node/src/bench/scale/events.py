@@ -1,7 +1,5 @@
 """Leader changes and collector pauses, from the logs of the nodes. Unlike metrics, logs outlive a restart."""
 
-from __future__ import annotations
-
 import dataclasses
 import pathlib
 import re

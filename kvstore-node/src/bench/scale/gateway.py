@@ -1,7 +1,5 @@
 """Clients of etcd's JSON gateway, which etcd and PaxosKV both serve. They keep connections open, and fail over."""
 
-from __future__ import annotations
-
 import base64
 import http.client
 import json

@@ -1,7 +1,5 @@
 """Measures steps, prints their progress, and limits their time."""
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import pathlib

@@ -1,7 +1,5 @@
 """The steps of the scale check. Each one verifies its result, and returns a note for the table."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import functools
@@ -206,7 +204,7 @@ class PaxosKvSteps(Steps):
             for node in system.nodes:
                 meter.count(node, len(system.nodes), "members")
                 self.wait_for_metric(node, SCRUBBED, functools.partial(operator.lt, before[node]))
-        damage = dict(zip(DAMAGED, system.largest(*DAMAGED)))
+        damage = dict(zip(DAMAGED, system.largest(*DAMAGED), strict=False))
         if any(damage.values()):
             raise CheckFailed(f"the scrub found damage: {damage}")
         return "all members at once; no damage"

@@ -1,7 +1,5 @@
 """The clusters of etcd_and_paxoskv, with the operations of an operator."""
 
-from __future__ import annotations
-
 import json
 import os
 import pathlib

@@ -1,7 +1,5 @@
 """Shows that the checks of scale-check fail for wrong results. ScaleCheckIT runs this."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 import pathlib

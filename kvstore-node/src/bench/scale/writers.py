@@ -1,7 +1,5 @@
 """Clients that write all the time, to measure pauses and to find lost writes."""
 
-from __future__ import annotations
-
 import multiprocessing
 import os
 import signal
@@ -76,7 +74,7 @@ class Writers:
         def all_have_written() -> bool:
             if not all(process.is_alive() for process in self.processes):
                 raise CheckFailed("a writer failed; see its message above")
-            return all(now > then for now, then in zip(self.acknowledged, before))
+            return all(now > then for now, then in zip(self.acknowledged, before, strict=False))
 
         self.system.wait_for(all_have_written)
         longest: float = max(self.longest)

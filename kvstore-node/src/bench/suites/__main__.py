@@ -8,11 +8,9 @@ Prints each result, and the counts of each suite. Exits with 1 if a test fails, 
 is stale: it matches no test, or its test passes, is skipped, or fails in another way than the entry says.
 
 Most tests allow 10 seconds, including the start of the cluster, so use the native executable. Requires Linux, Go,
-Python 3.9 or later, ip, unshare, and root or user namespaces. Each test has its own network and PID namespace, so
+Python 3.15 or later, ip, unshare, and root or user namespaces. Each test has its own network and PID namespace, so
 that it reaches nothing else and leaves no process behind.
 """
-
-from __future__ import annotations
 
 import argparse
 import os

@@ -1,7 +1,5 @@
 """Builds the Go tests, and runs each in a process of its own, so that a panic or a hang costs only one result."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

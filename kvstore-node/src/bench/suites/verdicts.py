@@ -1,7 +1,5 @@
 """Decides what the outcome of a test means, given the list of tests that cannot apply."""
 
-from __future__ import annotations
-
 import configparser
 import enum
 import re

@@ -1,7 +1,5 @@
 """Runs the programs that addons/install provides, in the network of namespaces/cluster."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

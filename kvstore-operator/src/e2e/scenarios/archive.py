@@ -1,7 +1,5 @@
 """The archive outlives the node of its archiver, is verified, and undoes a mistake. So does a backup."""
 
-from __future__ import annotations
-
 import json
 import time
 

@@ -1,7 +1,5 @@
 """cert-manager issues the members' certificate from a CA that ends before it, and replaces it while clients write."""
 
-from __future__ import annotations
-
 import base64
 import ssl
 

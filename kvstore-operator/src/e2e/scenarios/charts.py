@@ -1,7 +1,5 @@
 """The charts are upgraded from a release while clients write, and paxoskv-etcd is left for the operator."""
 
-from __future__ import annotations
-
 import json
 import re
 import tempfile

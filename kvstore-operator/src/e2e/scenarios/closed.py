@@ -1,7 +1,5 @@
 """A client without a login tries from before a cluster exists."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from collections import Counter

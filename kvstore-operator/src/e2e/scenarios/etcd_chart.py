@@ -1,7 +1,5 @@
 """The chart paxoskv-etcd as the dependency `etcd` of another chart, without an operator."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

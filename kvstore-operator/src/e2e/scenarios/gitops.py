@@ -1,7 +1,5 @@
 """The health rules of Flux, and those of deploy/argocd for Argo CD, judge resources that the operator keeps."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """Commands against one Kubernetes cluster, and waits with a deadline."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The blocks of the tutorial and of the installation guide run as they are, without a pause between them."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import tempfile

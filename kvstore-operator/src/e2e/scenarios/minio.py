@@ -1,7 +1,5 @@
 """The archive, a backup and a restore use MinIO, with temporary keys that have only the policy of the manual."""
 
-from __future__ import annotations
-
 import json
 import re
 import tempfile

@@ -1,7 +1,5 @@
 """Prometheus scrapes a cluster, its archiver and the operator, and evaluates the alerts and the dashboards."""
 
-from __future__ import annotations
-
 import json
 import re
 import tempfile

@@ -1,7 +1,5 @@
 """Nodes are drained, die or are lost, and the leader follows its zone."""
 
-from __future__ import annotations
-
 from .kube import Json, expect, say
 from .site import OPERATOR, Site
 from .store import Store, is_ready

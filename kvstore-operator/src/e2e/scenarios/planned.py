@@ -1,7 +1,5 @@
 """Members join and leave, and no request fails, although the clients keep their connections and repeat nothing."""
 
-from __future__ import annotations
-
 from .kube import Json, expect
 from .nodes import await_replacement
 from .site import OPERATOR, Site

@@ -1,7 +1,5 @@
 """kube-router enforces the network policies, in a namespace that denies everything else."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 
 from .addons import back_up, running

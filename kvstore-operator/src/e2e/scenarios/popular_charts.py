@@ -4,8 +4,6 @@ The labels, URLs, ports and probes are those of the charts. The image is etcd's 
 the charts' scripts would, and the first probe does not wait for a minute.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Docker builds the native image, and pushes it to a registry that needs a login. Members and jobs pull it."""
 
-from __future__ import annotations
-
 import json
 import tempfile
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A whole namespace is copied, with its workloads. The copied pods run while a member of the original is down."""
 
-from __future__ import annotations
-
 import time
 
 from .kube import Json, Kube, expect

@@ -1,7 +1,5 @@
 """The Kubernetes cluster of a run: its nodes, the operator, and the store that the scenarios share."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress

@@ -1,7 +1,5 @@
 """A quota rejects a pod, and its volume is rolled back. The user follows the status."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager

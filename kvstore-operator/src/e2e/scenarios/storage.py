@@ -1,7 +1,5 @@
 """A cluster moves to another storage class, after a wrong name was corrected, and no request fails."""
 
-from __future__ import annotations
-
 from .kube import ROOT, Json, expect
 from .planned import INTERVAL
 from .site import Site

@@ -1,7 +1,5 @@
 """A PaxosKVCluster, as its user sees it."""
 
-from __future__ import annotations
-
 import base64
 import json
 import select

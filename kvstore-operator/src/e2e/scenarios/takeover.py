@@ -1,7 +1,5 @@
 """A StatefulSet of etcd moves to a PaxosKVCluster, beside a writer and the owners of locks."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import tempfile

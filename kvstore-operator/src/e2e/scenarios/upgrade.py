@@ -1,7 +1,5 @@
 """The operator, and then a cluster, are upgraded from a release."""
 
-from __future__ import annotations
-
 from .archive import archivers, await_archive_of_now
 from .kube import ROOT, Json, expect
 from .site import IMAGES, OPERATOR, Site, Skipped, version_of

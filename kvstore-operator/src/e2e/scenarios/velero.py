@@ -1,7 +1,5 @@
 """Velero saves members under load. The manual's commands restore them beside the original, and in place."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

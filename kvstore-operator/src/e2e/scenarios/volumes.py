@@ -1,7 +1,5 @@
 """Another program fills all volumes, and a new size repairs the cluster."""
 
-from __future__ import annotations
-
 import time
 
 from .kube import Json, expect

@@ -1,4 +1,4 @@
-"""Python client for PaxosKV. Requires Python 3.9 or later and nothing else.
+"""Python client for PaxosKV. Requires Python 3.15 or later and nothing else.
 
     from paxoskv import Client, Compare, KVStore, Put
 
@@ -30,8 +30,6 @@ Threads, forks and asyncio
     Many threads can use a client, which reuses its connections. In a forked child, copies and watches continue at
     their first use, and leases and locks stay with the parent. `async for` and `async with` work too.
 """
-
-from __future__ import annotations
 
 from ._blocks import opening
 from ._client import Client

@@ -1,7 +1,5 @@
 """Turns HTTP responses into results and errors."""
 
-from __future__ import annotations
-
 import http.client
 import json
 from dataclasses import dataclass

@@ -1,19 +1,16 @@
 """Checks arguments, and converts them to their form in requests."""
 
-from __future__ import annotations
-
 import base64
 import math
 import re
 import urllib.parse
 from datetime import datetime, timedelta
 from decimal import Decimal
-from typing import Union
 
-Text = Union[str, bytes]
+Text = str | bytes
 Value = Text  # deprecated
-Duration = Union[float, str, timedelta]
-Point = Union[int, str, datetime, timedelta]
+Duration = float | str | timedelta
+Point = int | str | datetime | timedelta
 
 _UNITS = {"ms": Decimal("0.001"), "s": Decimal(1), "m": Decimal(60), "h": Decimal(3600), "d": Decimal(86400)}
 _NUMBER = r"[0-9]+(?:\.[0-9]+)?"

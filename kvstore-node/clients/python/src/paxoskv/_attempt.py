@@ -1,15 +1,14 @@
 """Sends a request to one member."""
 
-from __future__ import annotations
-
 import http.client
 import math
 import socket
 import ssl
 import threading
 import time
+from collections.abc import Callable
 from contextlib import ExitStack
-from typing import Any, Callable, cast
+from typing import Any, cast
 
 from ._answer import _Answer
 from ._deadline import _Deadline, _Input

@@ -1,17 +1,12 @@
 """Lets coroutines wait for the threads of the client. A cancellation ends only the wait, so it loses no result."""
 
-from __future__ import annotations
-
 import functools
 import inspect
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import AbstractAsyncContextManager, AbstractContextManager, contextmanager, suppress
-from typing import Any, Callable, Generic, TypeVar, cast
+from typing import Any, Self, cast
 
 from ._threads import _aside, _Signal, _Task
-
-_Resource = TypeVar("_Resource")
-_Function = TypeVar("_Function", bound=Callable[..., Any])
 
 # How long a canceled entry waits for its cleanup, in seconds. The program may exit next, which would end that thread.
 _CLEANUP_SECONDS = 1.0
@@ -38,7 +33,7 @@ class _AsyncExit:
 
     __exit__: Callable[..., None]
 
-    async def __aenter__(self: _Resource) -> _Resource:
+    async def __aenter__(self) -> Self:
         return self
 
     async def __aexit__(self, *error: object) -> None:
@@ -51,22 +46,22 @@ async def _leave(leave: Callable[[], None]) -> None:
     leaving.result()
 
 
-class _Block(Generic[_Resource]):
+class _Block[Resource]:
     """A generator as a context manager for `with` and `async with`, or as a decorator."""
 
-    def __init__(self, steps: Callable[[_Signal], Iterator[_Resource]]) -> None:
+    def __init__(self, steps: Callable[[_Signal], Iterator[Resource]]) -> None:
         """The signal tells the generator that its entry was canceled."""
         self._steps = steps
         self._canceled = _Signal()
         self._manager = contextmanager(steps)(self._canceled)
 
-    def __enter__(self) -> _Resource:
+    def __enter__(self) -> Resource:
         return self._manager.__enter__()
 
     def __exit__(self, *error: object) -> None:
         self._manager.__exit__(None, None, None)
 
-    async def __aenter__(self) -> _Resource:
+    async def __aenter__(self) -> Resource:
         entering = _Task("enter", self.__enter__)
 
         def undo() -> None:
@@ -87,7 +82,7 @@ class _Block(Generic[_Resource]):
     async def __aexit__(self, *error: object) -> None:
         await _leave(self.__exit__)
 
-    def __call__(self, function: _Function) -> _Function:
+    def __call__[Function: Callable[..., Any]](self, function: Function) -> Function:
         def call(*arguments: Any, **options: Any) -> Any:
             with _Block(self._steps):
                 return function(*arguments, **options)
@@ -96,18 +91,18 @@ class _Block(Generic[_Resource]):
             async with _Block(self._steps):
                 return await function(*arguments, **options)
 
-        return cast(_Function, functools.wraps(function)(call_async if inspect.iscoroutinefunction(function) else call))
+        return cast(Function, functools.wraps(function)(call_async if inspect.iscoroutinefunction(function) else call))
 
 
-def opening(
-    method: Callable[..., AbstractContextManager[_Resource]], /, *arguments: Any, **options: Any
-) -> AbstractAsyncContextManager[_Resource]:
+def opening[Resource](
+    method: Callable[..., AbstractContextManager[Resource]], /, *arguments: Any, **options: Any
+) -> AbstractAsyncContextManager[Resource]:
     """Calls `watch`, `observe`, `copy` or `lease` of a client for `async with`, without blocking the event loop.
 
     If the task is canceled meanwhile, the result is closed as soon as it arrives.
     """
 
-    def steps(canceled: _Signal) -> Iterator[_Resource]:
+    def steps(canceled: _Signal) -> Iterator[Resource]:
         with method(*arguments, **options) as resource:
             yield resource
 

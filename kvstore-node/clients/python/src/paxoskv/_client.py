@@ -1,13 +1,11 @@
 """The operations of a client."""
 
-from __future__ import annotations
-
 import functools
 import math
 import os
 import ssl
-from collections.abc import Iterable, Iterator
-from typing import Any, Callable
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
 
 from ._answer import _Answer, _condition_failed
 from ._arguments import (

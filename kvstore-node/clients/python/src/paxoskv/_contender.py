@@ -1,7 +1,5 @@
 """Waits for a lock. Its request is safe to repeat, because a lease has one place in the queue."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import replace
 

@@ -1,11 +1,8 @@
 """A local copy of the keys with a prefix."""
 
-from __future__ import annotations
-
 import threading
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 from contextlib import closing, suppress
-from typing import Callable
 
 from ._arguments import Duration, Text, _bytes, _seconds
 from ._blocks import _AsyncExit
@@ -57,7 +54,7 @@ class PrefixCopy(_AsyncExit):
         _FORKS.add_heir(self)
         _spawn("copy", lambda: self._follow(state, updates))
 
-    def _follow(self, state: _Following, updates: Generator[_Update, None, None]) -> None:
+    def _follow(self, state: _Following, updates: Generator[_Update]) -> None:
         try:
             with closing(updates):
                 self._tell(state)

@@ -1,15 +1,14 @@
 """Limits the time for a whole call. The timeout of a socket starts again with each byte."""
 
-from __future__ import annotations
-
 import http.client
 import io
 import math
 import os
 import socket
 import time
+from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, Callable
+from typing import Any
 
 # Sockets and locks reject very long timeouts, so a longer wait has several parts.
 _LONGEST_WAIT = 86400.0
@@ -36,7 +35,7 @@ class _Deadline:
     def socket_timeout(self) -> float:
         if left := self.left():
             return left
-        raise socket.timeout("timed out")
+        raise TimeoutError("timed out")
 
 
 class _Input(io.RawIOBase):
@@ -62,7 +61,7 @@ class _Input(io.RawIOBase):
             self._link.settimeout(wait)
             try:
                 count = self._link.recv_into(buffer)
-            except socket.timeout as error:
+            except TimeoutError as error:
                 if error.errno is not None:  # TCP has given up
                     raise
                 self.waited += wait

@@ -1,14 +1,12 @@
 """Reads the addresses of nodes, and connects to them."""
 
-from __future__ import annotations
-
 import http.client
 import re
 import socket
 import ssl
 import urllib.parse
-from collections.abc import Iterable
-from typing import Any, Callable
+from collections.abc import Callable, Iterable
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from ._deadline import _Deadline

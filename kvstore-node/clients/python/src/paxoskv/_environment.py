@@ -1,7 +1,5 @@
 """Reads the variables that also configure the command line."""
 
-from __future__ import annotations
-
 import difflib
 import os
 import ssl

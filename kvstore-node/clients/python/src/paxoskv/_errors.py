@@ -1,7 +1,5 @@
 """The errors of requests."""
 
-from __future__ import annotations
-
 from typing import Any
 
 

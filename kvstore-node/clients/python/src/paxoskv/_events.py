@@ -1,7 +1,5 @@
 """Reads the server-sent events of one response."""
 
-from __future__ import annotations
-
 import http.client
 import json
 from collections.abc import Iterable, Iterator

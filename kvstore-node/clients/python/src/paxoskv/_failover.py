@@ -1,13 +1,10 @@
 """Asks one member after the other, without waiting for one that hangs."""
 
-from __future__ import annotations
-
 import queue
-import socket
 import ssl
 import threading
+from collections.abc import Callable
 from contextlib import nullcontext
-from typing import Callable
 
 from ._answer import _Answer
 from ._attempt import _Attempt
@@ -207,7 +204,7 @@ class _Failover:
 
     def _give_up(self) -> None:
         for attempt in self._open:
-            cause = socket.timeout("timed out")
+            cause = TimeoutError("timed out")
             reason = Unavailable(f"no answer: {attempt.route.endpoint.explain(cause)}")
             reason.__cause__ = cause
             self._failed(attempt, reason)

@@ -1,7 +1,5 @@
 """Follows a stream of changes from one member to the next."""
 
-from __future__ import annotations
-
 import json
 import math
 import time
@@ -92,7 +90,7 @@ class _Follower:
         other._last = self._last and str(max(int(self._last), received))
         return other
 
-    def revisions(self) -> Generator[list[Change], None, None]:
+    def revisions(self) -> Generator[list[Change]]:
         """Yields an empty list when the watch has started, and then the changes of each revision."""
         answer = self._reopen(0) if self._last else self._open(self._watch)
         starting = True
@@ -235,7 +233,7 @@ class _Changes:
     def __init__(self, transport: _Transport, query: str, first_key: bytes) -> None:
         self._follower = _Follower(transport, _Following(), query, first_key)
 
-    def __call__(self, state: _Following, last: list[Change]) -> Generator[list[Change], None, None]:
+    def __call__(self, state: _Following, last: list[Change]) -> Generator[list[Change]]:
         self._follower = self._follower.successor(state, last[0].revision if last else 0)
         return self._follower.revisions()
 

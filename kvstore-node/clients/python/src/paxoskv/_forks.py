@@ -4,8 +4,6 @@ Threads end at a fork, but the greenlets of gevent and eventlet run on in the ch
 `_Signal` set and each `_Deadline` over, and so they end too. An object that is of use in the child is an `_Heir`.
 """
 
-from __future__ import annotations
-
 import os
 import socket
 import threading

@@ -1,14 +1,13 @@
 """Lets native threads work beside the monkey patches of gevent."""
 
-from __future__ import annotations
-
 import _thread
 import importlib
 import queue
 import sys
 import time
+from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, Callable
+from typing import Any
 
 
 def _gevent_has_patched(module: str) -> bool:

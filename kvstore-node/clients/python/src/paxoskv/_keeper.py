@@ -1,13 +1,12 @@
 """Renews a lease, and knows when its owner can no longer rely on it."""
 
-from __future__ import annotations
-
 import math
 import mmap
 import os
 import threading
+from collections.abc import Callable
 from dataclasses import replace
-from typing import Any, Callable
+from typing import Any
 
 from ._answer import _Answer
 from ._arguments import _lease_id

@@ -1,9 +1,7 @@
 """What the owner of a renewed lease or a lock can do."""
 
-from __future__ import annotations
-
 import math
-from typing import Callable
+from collections.abc import Callable
 
 from ._arguments import Duration, _seconds
 from ._blocks import _AsyncExit

@@ -1,7 +1,5 @@
 """Holds a lock, and notices its loss."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace

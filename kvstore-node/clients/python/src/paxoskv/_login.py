@@ -1,10 +1,8 @@
 """The credentials of a client."""
 
-from __future__ import annotations
-
 import base64
 import json
-from typing import Callable
+from collections.abc import Callable
 
 from ._endpoint import _Endpoint
 

@@ -1,7 +1,5 @@
 """Lists a prefix, watches it, and lists it again if the watch cannot continue."""
 
-from __future__ import annotations
-
 from collections.abc import Generator
 from contextlib import closing
 from dataclasses import dataclass
@@ -40,7 +38,7 @@ def _updates(
     endless: bool,
     started: bool = False,
     position: tuple[str, int] | None = None,
-) -> Generator[_Update, None, None]:
+) -> Generator[_Update]:
     """Yields what the caller must apply to `entries`. If it is `endless`, it raises only before it has `started`.
 
     A `position` is the cluster and the revision of the entries, and saves the first list.
@@ -87,7 +85,7 @@ def _replacement(old: dict[bytes, Entry], revision: int, new: dict[bytes, Entry]
 
 def _leaders(
     transport: _Transport, name: bytes, state: _Following, last: list[Entry | None]
-) -> Generator[list[Entry | None], None, None]:
+) -> Generator[list[Entry | None]]:
     """Yields the oldest key below a name when it or its value changes. Repeated requests rewrite it unchanged."""
     contenders: dict[bytes, Entry] = {}
     with closing(_updates(transport, state, name + b"/", contenders, endless=False, started=bool(last))) as updates:

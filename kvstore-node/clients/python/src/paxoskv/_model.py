@@ -1,7 +1,5 @@
 """The results of reads, and how they are decoded from JSON."""
 
-from __future__ import annotations
-
 import base64
 from dataclasses import dataclass, field
 from datetime import datetime

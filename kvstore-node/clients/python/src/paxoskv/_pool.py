@@ -1,7 +1,5 @@
 """Keeps connections open between requests."""
 
-from __future__ import annotations
-
 import select
 import time
 import weakref

@@ -1,10 +1,8 @@
 """What to send, and how to ask several members for it."""
 
-from __future__ import annotations
-
 import json
+from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Callable
 
 from ._answer import _Answer
 from ._route import _Target

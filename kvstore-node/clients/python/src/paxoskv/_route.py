@@ -1,7 +1,5 @@
 """Remembers which endpoint, and which address of its name, to ask first. Races between threads only affect that."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from ._deadline import _Deadline

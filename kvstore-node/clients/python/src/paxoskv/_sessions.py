@@ -1,7 +1,5 @@
 """Makes writes happen exactly once. Each has a number in a client session, under which the cluster keeps its result."""
 
-from __future__ import annotations
-
 import itertools
 import math
 import os

@@ -1,12 +1,10 @@
 """The store as a dict."""
 
-from __future__ import annotations
-
 import itertools
 import random
 import time
-from collections.abc import ItemsView, Iterable, Iterator, MutableMapping, ValuesView
-from typing import Any, Callable
+from collections.abc import Callable, ItemsView, Iterable, Iterator, MutableMapping, ValuesView
+from typing import Any
 
 from ._arguments import Duration, Text, _bytes
 from ._client import Client

@@ -1,22 +1,18 @@
 """Starts and stops work in the background."""
 
-from __future__ import annotations
-
 import logging
 import math
 import os
 import sys
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import Callable, Generic, TypeVar
 
 from ._deadline import _Deadline
 from ._green import _current_hub, _needs_greenlets, _wakeup
 
 _LOG = logging.getLogger("paxoskv")
 
-_Outcome = TypeVar("_Outcome")
 
 
 def _spawn(name: str, work: Callable[[], object]) -> threading.Thread:
@@ -122,23 +118,23 @@ class _Signal:
         return self.is_set()
 
 
-class _Task(Generic[_Outcome]):
+class _Task[Outcome]:
     """Work in a thread. Unlike a future, it keeps nothing of a wait that has ended."""
 
-    def __init__(self, name: str, work: Callable[[], _Outcome], endless: bool = False) -> None:
+    def __init__(self, name: str, work: Callable[[], Outcome], endless: bool = False) -> None:
         """Work that may be `endless` never runs in the calling thread: see `_aside`."""
         self.done = _Signal()
         self._error: BaseException | None = None
         (_spawn if endless else _aside)(name, lambda: self._run(work))
 
-    def _run(self, work: Callable[[], _Outcome]) -> None:
+    def _run(self, work: Callable[[], Outcome]) -> None:
         try:
             self._result = work()
         except BaseException as error:
             self._error = error
         self.done.set()
 
-    def result(self) -> _Outcome:
+    def result(self) -> Outcome:
         self.done.wait()
         if self._error is not None:
             raise self._error

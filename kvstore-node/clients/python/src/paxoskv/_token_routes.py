@@ -1,7 +1,5 @@
 """The deprecated methods of `Client`. They emit no DeprecationWarning, which would stop programs under `-W error`."""
 
-from __future__ import annotations
-
 from ._arguments import Text, _bytes, _quoted
 from ._attempt import _MAYBE_APPLIED
 from ._errors import OutcomeUnknown, TokenConflict, Unavailable

@@ -1,7 +1,5 @@
 """Sends requests with the credentials of the client."""
 
-from __future__ import annotations
-
 import ssl
 from dataclasses import replace
 from typing import Any

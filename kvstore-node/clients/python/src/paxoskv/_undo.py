@@ -1,7 +1,5 @@
 """Compares keys at two points in time, and writes the older state back."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any

@@ -1,13 +1,11 @@
 """An endless iterator that any thread can stop."""
 
-from __future__ import annotations
-
 import functools
 import weakref
 from collections import deque
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 from contextlib import suppress
-from typing import Any, Callable, Generic, TypeVar
+from typing import Any
 
 from ._arguments import Duration, _seconds
 from ._blocks import _AsyncExit, _until
@@ -17,13 +15,11 @@ from ._forks import _FORKS
 from ._threads import _Signal, _Task
 from ._transport import _Transport
 
-Result = TypeVar("Result")
-
 # Starts the batches of a watch. After a fork, the list has the last item that was received, if there is one.
-_Source = Callable[[_Following, list[Result]], Generator[list[Result], None, None]]
+type _Source[Result] = Callable[[_Following, list[Result]], Generator[list[Result]]]
 
 
-class _Reader(Generic[Result]):
+class _Reader[Result]:
     """Receives the items of a watch. It does not refer to the `Watch`, so one that is dropped still ends."""
 
     def __init__(self, transport: _Transport, start: _Source[Result]) -> None:
@@ -73,7 +69,7 @@ class _Reader(Generic[Result]):
             self.source.close()
 
 
-class Watch(Generator[Result, None, None], _AsyncExit, Generic[Result]):
+class Watch[Result](Generator[Result], _AsyncExit):
     """The result of `Client.watch` and `Client.observe`, for `for` and `async for`.
 
     One thread or task at a time reads it, and any may close it. It receives, reconnects and checks its member only
@@ -144,7 +140,7 @@ class Watch(Generator[Result, None, None], _AsyncExit, Generic[Result]):
         self.close()
 
 
-def _next_batch(source: Generator[list[Result], None, None], state: _Following) -> list[Result]:
+def _next_batch[Result](source: Generator[list[Result]], state: _Following) -> list[Result]:
     try:
         batch = next(source)
         return [] if state.stop.is_set() else batch

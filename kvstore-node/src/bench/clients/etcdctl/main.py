@@ -4,8 +4,6 @@ Commands compete for a lock and for an election. A watcher must print every ackn
 Exit code 0 if all of this holds, and if each part has made progress. The variable ETCDCTL names the program.
 """
 
-from __future__ import annotations
-
 import os
 import pathlib
 import signal

@@ -4,8 +4,6 @@ While less than a third of the calls were interrupted, each call gets a random m
 at which its connection is cut. The library may then repeat the call over a new connection.
 """
 
-from __future__ import annotations
-
 import collections
 import contextlib
 import json

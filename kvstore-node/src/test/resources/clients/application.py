@@ -1,7 +1,5 @@
 """The application of the fault tests in Python. Application.java describes its tasks, and runtimes.py starts it."""
 
-from __future__ import annotations
-
 import os
 import select
 import sys

@@ -85,7 +85,7 @@ def answers(connection):
     connection.sendall(b"GET /version HTTP/1.1\r\nHost: node\r\n\r\n")
     try:
         return bool(connection.recv(4096))
-    except socket.timeout:
+    except TimeoutError:
         return False
 
 

@@ -4,7 +4,7 @@ import importlib
 import os
 import sys
 import time
-from typing import Callable
+from collections.abc import Callable
 
 RUNTIME, MEMBER, HANGING = sys.argv[1:]
 LIMIT = 30

@@ -1,12 +1,10 @@
 """Runs application.py in the runtime that the first argument names. Forked workers inherit a client and a copy."""
 
-from __future__ import annotations
-
 import importlib
 import os
 import signal
 import sys
-from typing import Callable
+from collections.abc import Callable
 
 
 def in_gunicorn(serve: Callable[[], None]) -> None:

@@ -23,7 +23,7 @@ class PythonClientTest {
 
     @Test
     void testsOfPythonClientPass() throws Exception {
-        assumeTrue(isPythonPresent(temporary), "skipped: no python3 of 3.9 or later on the PATH");
+        assumeTrue(isPythonPresent(temporary), "skipped: no python3 of 3.15 or later on the PATH");
 
         Run run = python(temporary, Map.of(), "-B", "-W", "error", "-m", "unittest", "discover", "-v");
 
@@ -35,7 +35,7 @@ class PythonClientTest {
 
     static boolean isPythonPresent(Path temporary) throws InterruptedException {
         try {
-            return python(temporary, Map.of(), "-c", "import sys; sys.exit(sys.version_info < (3, 9))")
+            return python(temporary, Map.of(), "-c", "import sys; sys.exit(sys.version_info < (3, 15))")
                             .exitCode()
                     == 0;
         } catch (IOException e) {

@@ -33,8 +33,8 @@ class ScaleCheckIT {
     @BeforeAll
     static void requirePython() {
         assumeTrue(
-                Commands.succeeds("python3", "-c", "import sys; sys.exit(sys.version_info < (3, 9))"),
-                "skipped: no python3 of 3.9 or later on the PATH");
+                Commands.succeeds("python3", "-c", "import sys; sys.exit(sys.version_info < (3, 15))"),
+                "skipped: no python3 of 3.15 or later on the PATH");
     }
 
     @Test
