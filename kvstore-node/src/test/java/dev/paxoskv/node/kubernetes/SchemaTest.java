@@ -36,7 +36,7 @@ class SchemaTest {
 
     @Test
     void hasTheVersionsOfTheGeneratorAndTheHelp() throws IOException {
-        assertThat(lines("module")).hasSize(4).allSatisfy(module -> {
+        assertThat(lines("module")).hasSize(5).allSatisfy(module -> {
             assertThat(GENERATOR.resolve("go.mod")).as(ADVICE).content().contains(module[1] + " " + module[2]);
             assertThat(CommandLines.helpTopic("decode")
                             .getCommandSpec()
