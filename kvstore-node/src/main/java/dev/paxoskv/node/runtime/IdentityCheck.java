@@ -7,6 +7,7 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.shell.ShellWord;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
@@ -40,7 +41,7 @@ final class IdentityCheck {
         if (!name.equals(config.name()) && !renames) {
             throw new ConfigException("the data directory " + config.dataDirectory() + " belongs to " + name
                     + " of cluster " + genesis.cluster() + ", but this node is " + config.name()
-                    + ". Start it with --name " + name + ", or with another data directory; nothing was"
+                    + ". Start it with --name " + ShellWord.of(name) + ", or with another data directory; nothing was"
                     + " changed");
         }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage;
 
+import dev.paxoskv.node.shell.ShellWord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -59,8 +60,8 @@ public final class EtcdDirectory {
                 Do not restore member/snap/db: it can lack writes that are only in etcd's write-ahead log.
                 If etcd has no quorum or does not start, see "If etcd cannot run" in the guide "Migrate from etcd".""".formatted(
                         given,
-                        quoted(top(given) + "-paxoskv"),
-                        quoted(node.name),
+                        ShellWord.of(top(given) + "-paxoskv"),
+                        ShellWord.of(node.name),
                         address(node.peer),
                         address(node.http),
                         address(node.grpc));
@@ -99,10 +100,6 @@ public final class EtcdDirectory {
     }
 
     private static String address(String address) {
-        return quoted(address.startsWith(":") ? "localhost" + address : address);
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w./:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return ShellWord.of(address.startsWith(":") ? "localhost" + address : address);
     }
 }

@@ -146,6 +146,7 @@ final class PackageRules {
                         table.root() + ".statemachine..",
                         table.root() + ".apply..",
                         table.root() + ".feature..",
+                        table.root() + ".shell..",
                         table.root() + ".fairness.."))
                 .should(new ArchCondition<>("be pure") {
                     @Override

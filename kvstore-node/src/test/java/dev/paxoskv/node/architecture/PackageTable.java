@@ -23,13 +23,13 @@ final class PackageTable {
             entry("paxos.model", Set.of("feature")),
             entry("paxos.message", Set.of("paxos.model", "feature")),
             entry("paxos", Set.of("paxos.model", "paxos.message", "feature")),
-            entry("paxos.formation", Set.of("paxos.model", "feature")),
+            entry("paxos.formation", Set.of("paxos.model", "feature", "shell")),
             entry("paxos.standing", Set.of("paxos.model", "paxos.formation")),
             entry("paxos.preference", Set.of("paxos.model")),
             entry("paxos.session", Set.of("paxos.model", "paxos.message", "paxos")),
             entry("statemachine", Set.of("packed", "feature")),
             // storage returns recovered data in a record of the core
-            entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory", "packed")),
+            entry("storage", Set.of("paxos.model", "paxos", "statemachine", "memory", "packed", "shell")),
             entry("storage.mvstore", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory", "host")),
             entry("storage.memory", Set.of("paxos.model", "paxos", "statemachine", "storage", "memory")),
             entry("snapshot", Set.of("paxos.model", "statemachine", "feature", "storage")),
@@ -123,6 +123,7 @@ final class PackageTable {
             entry("scope", Set.of("input")),
             entry("feature", Set.of()),
             entry("packed", Set.of()),
+            entry("shell", Set.of()),
             entry(
                     "transport",
                     Set.of(
@@ -271,6 +272,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "shell",
                             "recovery",
                             "scope",
                             "paxos.standing",
@@ -303,6 +305,7 @@ final class PackageTable {
             entry(
                     "cli",
                     Set.of(
+                            "shell",
                             "executable",
                             "kubernetes",
                             "memory",

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.node;
 
+import dev.paxoskv.node.shell.ShellWord;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,17 +49,11 @@ final class LocalHints {
     /** Returns the command that stops the cluster in this directory. */
     static String stopCommand(Path data) {
         return (NodeJvm.installedProgram().isPresent() ? program() + " local --stop" : "deploy/local/down") + " --data "
-                + quoted(data);
+                + ShellWord.of(data);
     }
 
     private static String program() {
-        return NodeJvm.installedProgram().map(LocalHints::quoted).orElse("deploy/local/paxoskv");
-    }
-
-    /** Returns a path as one word of a shell command. */
-    static String quoted(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return NodeJvm.installedProgram().map(ShellWord::of).orElse("deploy/local/paxoskv");
     }
 
     private String url(String address) {

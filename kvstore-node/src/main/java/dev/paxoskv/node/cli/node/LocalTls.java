@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.node;
 
+import dev.paxoskv.node.shell.ShellWord;
 import dev.paxoskv.node.storage.PrivateFiles;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.LocalAuthority;
@@ -68,8 +69,8 @@ record LocalTls(Path directory) {
 
     /** The options with which curl, paxoskv and etcdctl verify the nodes, and log in as root. */
     String clientOptions() {
-        return "--cacert " + LocalHints.quoted(authority()) + " --cert " + LocalHints.quoted(rootCertificate())
-                + " --key " + LocalHints.quoted(rootKey());
+        return "--cacert " + ShellWord.of(authority()) + " --cert " + ShellWord.of(rootCertificate())
+                + " --key " + ShellWord.of(rootKey());
     }
 
     /** Verifies the nodes, and logs in as root. */

@@ -7,6 +7,7 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.shell.ShellWord;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,12 +137,12 @@ final class Joining {
     }
 
     private String addCommand() {
-        return "paxoskv member add " + ListedPeer.withHost(plan.own().http(), "HOST");
+        return "paxoskv member add " + ShellWord.of(ListedPeer.withHost(plan.own().http(), "HOST"));
     }
 
     private String otherName(ClusterId cluster, Member listed) {
         return "cluster " + cluster + " lists member " + listed.id() + " as " + listed.name() + ", but this node is "
-                + plan.name() + ". Start it with --name " + listed.name();
+                + plan.name() + ". Start it with --name " + ShellWord.of(listed.name());
     }
 
     private static String rejected(ClusterId cluster, MemberId member) {
