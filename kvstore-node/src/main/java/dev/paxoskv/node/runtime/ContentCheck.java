@@ -79,6 +79,7 @@ final class ContentCheck implements AutoCloseable {
         if (expected != null && reached >= expected.revision()) {
             recheck(expected.revision());
         }
+        standing.report(now -> now.content().tick());
         if (reached > 0) {
             standing.report(
                     now -> now.rounds().tick(reached, pause(now.content().trust())));

@@ -147,6 +147,17 @@ class ContentCheckTest {
         assertThat(scans).isEqualTo(differs ? 2 : 1);
     }
 
+    @Test
+    void aWitnessThatSendsNoHashKeepsTheNodeInForThreeMinutes() {
+        standing.report(now -> now.acceptedBy(THIRD));
+        othersHashed(SECOND);
+        value[0] = 1;
+        tick(180);
+        assertThat(standing.verdict().isOut()).isFalse();
+        tick(1);
+        assertThat(standing.verdict().isOut()).isTrue();
+    }
+
     private ContentCheck check(Duration interval) {
         return new ContentCheck(standing, () -> newest.get(), interval, () -> scans++);
     }

@@ -195,6 +195,29 @@ class CopiesTest {
     }
 
     @Test
+    void twoMembersWithOtherStoredDataServeNoClientsUntilAThirdDecides() {
+        TestNode third = node(3);
+        Configuration all = configuration(1, peer, member, third);
+        for (TestNode each : List.of(peer, member)) {
+            each.start();
+            each.transport().members(all, all);
+            each.standing.report(now -> now.content().hashed(new Hash(7, each.equals(member) ? 2 : 1)));
+        }
+        assertThat(awaitExclusion(peer, Cause.DIVERGED)).contains("No majority", "paxoskv recover");
+        awaitExclusion(member, Cause.DIVERGED);
+        assertThat(peer.standing.separationFrom(member.self.member())).isEmpty();
+
+        third.start();
+        third.transport().members(all, all);
+        third.standing.report(now -> now.content().hashed(new Hash(7, 1)));
+        Await.until(
+                "the majority serves",
+                TestNode.PATIENCE,
+                () -> peer.exclusion().isEmpty() && third.exclusion().isEmpty());
+        assertThat(member.exclusion()).isPresent();
+    }
+
+    @Test
     void anUnknownCallerShowsARollbackOnlyAfterItHasAnswered() throws InterruptedException {
         member.journalEnd = 200;
         connect();

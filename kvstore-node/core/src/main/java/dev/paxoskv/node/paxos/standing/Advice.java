@@ -86,6 +86,13 @@ public final class Advice {
                 + " is still excluded, " + replace(member) + UNDER_OPERATOR;
     }
 
+    static String tied(MemberId member, Collection<MemberId> others) {
+        return difference(member, others) + ". No majority has confirmed the keys and values of either side. Start the"
+                + " members that are down, and then restart the excluded ones, which read their data again. If still no"
+                + " member serves, stop all, and run 'paxoskv recover --keep-members' on the one whose data is right"
+                + UNDER_OPERATOR;
+    }
+
     static String wrongContent(MemberId member, long revision) {
         return factOfWrongContent(member, revision)
                 + ". Check the memory and the disk of its machine, and restart the node, which then reads its data again."

@@ -18,12 +18,16 @@ import org.jspecify.annotations.Nullable;
  * Compares the keys and values that members store (protocol, "Stored data"). The content of a revision never changes, so two
  * hashes of one revision are comparable whenever they were computed, and no others are.
  *
- * <p>A witness may need minutes for its hash, or never send one. So only a majority that agrees on another hash takes this member
- * out. Not thread-safe.
+ * <p>A member is outvoted if a majority agrees on another hash, and tied if no hash has a majority. Scans end at different times, so
+ * a difference becomes a tie only when the connected members cannot confirm this one, or have not done so in time. Not thread-safe.
  */
 public final class ContentComparison {
+    /** How long a difference waits for witnesses. That covers a slower scan, or two more rounds after a skipped one. */
+    static final int WITNESS_SECONDS = 180;
+
     private final MemberId self;
     private final Predicate<Collection<MemberId>> isMajority;
+    private final Set<MemberId> connected = new TreeSet<>();
 
     /** The last hash of each connected member, which may be ahead of this one's. */
     private final Map<MemberId, Hash> latest = new TreeMap<>();
@@ -34,6 +38,10 @@ public final class ContentComparison {
     private final Set<MemberId> differing = new TreeSet<>();
     private final Set<MemberId> conceding = new TreeSet<>();
     private boolean confirmed;
+
+    /** How long the present difference may still wait. A witness that returns does not extend it. */
+    private int secondsLeft = WITNESS_SECONDS;
+
     private @Nullable Hash own;
     private @Nullable Hash outvotedBy;
 
@@ -55,6 +63,9 @@ public final class ContentComparison {
         this.isMajority = isMajority;
         differing.addAll(saved.disputes());
         outvotedBy = saved.outvotedBy();
+        if (isUnconfirmed()) {
+            secondsLeft = 0;
+        }
     }
 
     State state() {
@@ -92,8 +103,21 @@ public final class ContentComparison {
         }
     }
 
+    /** A second has passed outside the scans of this member. */
+    public void tick() {
+        if (isUnconfirmed() && secondsLeft > 0) {
+            secondsLeft--;
+        }
+    }
+
+    void connected(MemberId member) {
+        connected.add(member);
+    }
+
     void disconnected(MemberId member) {
         latest.remove(member);
+        connected.remove(member);
+        countWitnesses();
     }
 
     void forget(MemberId member) {
@@ -101,13 +125,32 @@ public final class ContentComparison {
         votes.remove(member);
         differing.remove(member);
         conceding.remove(member);
+        countWitnesses();
     }
 
     private void judge() {
-        Hash mine = own;
-        if (mine == null || outvotedBy != null) {
+        if (own != null && outvotedBy == null) {
+            countVotes(own);
+            countWitnesses();
+        }
+    }
+
+    /** Ends the wait if no majority can confirm this member any more. */
+    private void countWitnesses() {
+        if (!isUnconfirmed()) {
+            secondsLeft = WITNESS_SECONDS;
             return;
         }
+        Set<MemberId> possible = new TreeSet<>(connected);
+        possible.addAll(votes.keySet());
+        possible.add(self);
+        possible.removeAll(differing);
+        if (!isMajority.test(possible)) {
+            secondsLeft = 0;
+        }
+    }
+
+    private void countVotes(Hash mine) {
         latest.forEach((member, hash) -> {
             if (hash.revision() == mine.revision()) {
                 votes.put(member, hash);
@@ -156,7 +199,16 @@ public final class ContentComparison {
         if (outvotedBy != null) {
             return Trust.OUTVOTED;
         }
-        return confirmed || differing.isEmpty() ? Trust.TRUSTED : Trust.UNCONFIRMED;
+        return isUnconfirmed() ? Trust.UNCONFIRMED : Trust.TRUSTED;
+    }
+
+    private boolean isUnconfirmed() {
+        return !confirmed && !differing.isEmpty();
+    }
+
+    /** The members that contradict this one while no majority decides. The only voter is that majority against its learners. */
+    List<MemberId> tiedWith() {
+        return secondsLeft == 0 && !isMajority.test(List.of(self)) ? List.copyOf(differing) : List.of();
     }
 
     /** The members that store something else than this one, or than a majority. */

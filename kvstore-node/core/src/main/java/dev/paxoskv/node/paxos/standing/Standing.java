@@ -107,6 +107,9 @@ public final class Standing {
         others = new OtherClusters(saved.others());
         retired = saved.retired();
         displacement = saved.displacement();
+        if (content.trust() == Trust.UNCONFIRMED) {
+            rounds.request();
+        }
     }
 
     /** Returns the state to save. */
@@ -177,6 +180,7 @@ public final class Standing {
     /** A member takes the messages of this node, until it is {@link #disconnected}. */
     public void acceptedBy(MemberId member) {
         accepting.add(member);
+        content.connected(member);
         if (isMajorityWith(accepting)) {
             others.reachedQuorum();
         }
@@ -301,8 +305,9 @@ public final class Standing {
         if (ofMajority.isPresent()) {
             return diverged(Advice.wrongContent(self, ofMajority.get().revision()));
         }
+        List<MemberId> tied = content.tiedWith();
         return switch (history) {
-            case TRUSTED -> null;
+            case TRUSTED -> tied.isEmpty() ? null : diverged(Advice.tied(self, tied));
             case UNCONFIRMED -> diverged(Advice.unconfirmed(self, differing, comparison.disputedSlot()));
             case OUTVOTED -> diverged(Advice.outvoted(self, differing, comparison.disputedSlot()));
         };
