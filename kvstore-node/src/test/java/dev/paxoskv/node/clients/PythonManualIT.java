@@ -19,7 +19,7 @@ class PythonManualIT {
 
     @Test
     void theCodeDoesWhatTheManualSays() throws Exception {
-        assumeTrue(PythonClientTest.isPythonPresent(directory), "skipped: no python3 of 3.9 or later on the PATH");
+        assumeTrue(PythonClientTest.isPythonPresent(directory), "skipped: no python3 of 3.15 or later on the PATH");
         try (TestCluster cluster = new TestCluster(1, directory)) {
             Member node = cluster.start().awaitLeader();
             String endpoint = node.ports().host() + ":" + node.ports().http();
