@@ -857,8 +857,9 @@ paths:
         Returns the revision that the store had at the point in time `at`, which is required. For example,
         `GET /api/v1/revision?at=-5m` returns the revision of five minutes ago.
 
-        That revision includes no write that was made at the given time or later. It can also lack earlier writes of the
-        same second. See src-docs/concepts/revisions.md.
+        That revision includes all writes before the given time, and no later one. A time between two writes of the same
+        second fails with `time_unknown`, and a distance then goes back to the start of that second.
+        See src-docs/concepts/revisions.md.
       parameters:
         - $ref: '#/components/parameters/At'
         - $ref: '#/components/parameters/Consistency'
@@ -5906,7 +5907,7 @@ components:
         | 409 | `node_mismatch` | no | The node at this address is another member, or belongs to another cluster. |
         | 409 | `feature_level` | no | The change needs a feature level that not all members are known to support. |
         | 409 | `bootstrap_rejected` | no | The node is not in managed mode, knows a cluster already, or has another member id. |
-        | 409 | `time_unknown` | no | The node cannot map this time to a revision, because a clock jumped around that time, or because no revision has a time yet. A revision works instead. |
+        | 409 | `time_unknown` | no | The node cannot map this time to a revision, because it lies between two writes of the same second, because a clock jumped around that time, or because no revision has a time yet. A revision works instead. |
         | 410 | `compacted` | no | The revision or time is older than the history. A list or a watch must start again. |
         | 410 | `session_ended`, `result_released` | unsafe | The client session has ended, or has dropped the result of this write. This attempt did nothing, but the outcome of earlier attempts is unknown. |
         | 412 | `precondition_failed` | no | The condition in `If-Match` or `If-None-Match` does not hold. |

@@ -41,6 +41,7 @@ public final class Variables {
             "TOKEN_FILE",
             "READY_FILE",
             "REPLACES",
+            "ASSUME_STOPPED",
             "RESULT_FILE",
             "SOURCE_PASSWORD",
             "TIMEOUT",

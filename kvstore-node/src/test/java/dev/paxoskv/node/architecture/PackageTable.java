@@ -111,7 +111,7 @@ final class PackageTable {
             entry("insight", Set.of("host", "input", "browse", "paxos.model", "recovery", "replica", "statemachine")),
             entry("fairness", Set.of("statemachine")),
             entry("browse", Set.of("statemachine")),
-            entry("kubernetes.undo", Set.of("kubernetes", "statemachine")),
+            entry("kubernetes.undo", Set.of("kubernetes", "statemachine", "shell")),
             entry("revert", Set.of("statemachine")),
             entry("kubernetes", Set.of("input")),
             entry("input", Set.of()),
@@ -252,7 +252,7 @@ final class PackageTable {
                             "watch",
                             "replica",
                             "tls")),
-            entry("service.members", Set.of("paxos.model", "statemachine", "replica")),
+            entry("service.members", Set.of("paxos.model", "statemachine", "replica", "shell")),
             entry(
                     "config",
                     Set.of(
