@@ -34,9 +34,10 @@ public record Address(String host, int port) {
         String text = typed.strip();
         int colon = text.lastIndexOf(':');
         String host = text.substring(0, Math.max(colon, 0));
-        boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        if (colon < 0 || (host.contains(":") && !bracketed) || host.contains("/") || host.contains(" ")) {
-            throw new ConfigException(what + " must be host:port or :port, got \"" + text + "\"");
+        boolean isIpv6 = host.matches("\\[[\\w:.%-]+]") && Hosts.isIpAddress(host);
+        if (colon < 0 || !(host.isEmpty() || isIpv6 || Hosts.isName(host))) {
+            throw new ConfigException(
+                    what + " must be host:port or :port, with a host name or an IP address; got \"" + text + "\"");
         }
         try {
             boolean everywhere = host.equals("0.0.0.0") || host.equals("[::]");

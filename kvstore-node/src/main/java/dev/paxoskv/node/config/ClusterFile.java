@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterFile {
     private static final Set<String> FIELDS = Set.of("data", "badger", "rpc", "store", "grpc");
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
     private static final String DUPLICATE = "Duplicate field ";
     private static final int MAX_CHARS = 1 << 20;
 
     private final Path file;
-    private final Consumer<String> flaws;
 
-    private ClusterFile(Path file, Consumer<String> flaws) {
-        this.flaws = flaws;
+    private ClusterFile(Path file) {
         this.file = file;
     }
 
@@ -45,8 +44,8 @@ final class ClusterFile {
      * @param data overrides the data directory of the file, if present
      * @throws ConfigException if the file cannot be read or is invalid, or if the index does not exist
      */
-    static Topology read(Path file, int index, @Nullable Path data, Consumer<String> flaws) {
-        return new ClusterFile(file, flaws).topology(index, data);
+    static Topology read(Path file, int index, @Nullable Path data) {
+        return new ClusterFile(file).topology(index, data);
     }
 
     private Topology topology(int index, @Nullable Path data) {
@@ -69,10 +68,7 @@ final class ClusterFile {
 
     private JsonNode parsed() {
         try {
-            String text = TextReader.readString(file, MAX_CHARS);
-            JsonNode list = JSON.readTree(text);
-            findDuplicate(text);
-            return list;
+            return JSON.readTree(TextReader.readString(file, MAX_CHARS));
         } catch (JsonProcessingException broken) {
             throw wrong(problemOf(broken));
         } catch (NoSuchFileException missing) {
@@ -84,21 +80,13 @@ final class ClusterFile {
         }
     }
 
-    private void findDuplicate(String json) {
-        try {
-            JSON.reader().with(JsonParser.Feature.STRICT_DUPLICATE_DETECTION).readTree(json);
-        } catch (JsonProcessingException duplicate) {
-            flaws.accept("the cluster file " + file + " " + problemOf(duplicate));
-        }
-    }
-
     private static String problemOf(JsonProcessingException broken) {
         JsonLocation location = broken.getLocation();
         String line = location == null ? "" : " at line " + location.getLineNr();
         String problem = broken.getOriginalMessage();
         if (problem.startsWith(DUPLICATE)) {
             return "has the field " + problem.substring(DUPLICATE.length()) + " twice" + line
-                    + "; remove the first one, which is ignored";
+                    + "; remove one. If the node has run with this file, keep the last one";
         }
         // the parser adds the names of its classes and features
         return "is not JSON: "

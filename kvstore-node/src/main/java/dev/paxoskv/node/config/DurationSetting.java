@@ -6,7 +6,7 @@ import java.time.temporal.ChronoUnit;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a duration. A plain number counts seconds, and {@link SettingSources} warns of it. */
+/** Reads a duration. A plain number counts seconds, and {@link SettingSources} warns of it or rejects it. */
 public final class DurationSetting implements Converter<Duration> {
     @Override
     public @Nullable Duration convert(String value) {

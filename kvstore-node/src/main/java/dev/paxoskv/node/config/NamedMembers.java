@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster given by names and peer addresses: {@code a=host:3000,b=host:3001}. The nodes are numbered in the order of their
@@ -21,11 +22,11 @@ final class NamedMembers {
     private NamedMembers() {}
 
     /**
-     * Creates a topology. A list that contradicts this node is only a flaw, because that of a member may be outdated.
+     * Creates a topology. This node's own name and address replace those of an outdated list.
      *
      * @throws ConfigException if the list is invalid, or the name or address of this node is missing
      */
-    static Topology read(String list, NodeSettings settings, Path data, Flaws.Collector flaws) {
+    static Topology read(String list, NodeSettings settings, Path data) {
         SortedMap<String, Address> peers = parse(list);
         String name = settings.name().orElse("");
         Address listed = peers.get(name);
@@ -36,9 +37,7 @@ final class NamedMembers {
             throw new ConfigException(
                     "--name must be one of the listed members " + peers.keySet() + ", got \"" + name + "\"");
         }
-        if (listed == null || !Hosts.sameAddress(own.toString(), listed.toString())) {
-            flaws.add("the list of members " + peers + " lacks " + name + "=" + own
-                    + "; correct the list, or the name or peer address of this node");
+        if (!isListed(own, listed)) {
             peers.values().remove(own);
             peers.put(name, own);
         }
@@ -51,6 +50,21 @@ final class NamedMembers {
             nodes.add(member.equals(name) ? own(label, peer, settings) : Addresses.onlyPeer(label, peer));
         });
         return new Topology(peers.headMap(name).size() + 1, data, nodes);
+    }
+
+    /** Returns the problem if the settings have a list that lacks this node, and so cannot found its cluster. */
+    static Optional<String> omission(NodeSettings settings, Address own) {
+        String name = settings.name().orElse("");
+        return settings.cluster()
+                .members()
+                .map(NamedMembers::parse)
+                .filter(peers -> !isListed(own, peers.get(name)))
+                .map(peers -> "the list of members " + peers + " lacks " + name + "=" + own
+                        + "; correct the list, or the name or peer address of this node");
+    }
+
+    private static boolean isListed(Address own, @Nullable Address listed) {
+        return listed != null && Hosts.sameAddress(own.toString(), listed.toString());
     }
 
     /** Returns the addresses of this node. With URLs to listen on, it has one address for all clients, and no HTTP port. */

@@ -34,9 +34,11 @@ import java.util.function.Consumer;
  * @param topology the addresses of this node and of the other nodes that it was given
  * @param binds the addresses on which its servers listen
  * @param hostNames the host names that HTTP clients may use for it
+ * @param restHostNames those of them that REST accepts from clients with neither TLS nor a login
  * @param hasSwaggerUi whether its HTTP port serves web pages to try the API
  * @param hasConsole whether its HTTP port serves the web console
  * @param hasGrpcOnHttpPort whether its HTTP port serves gRPC
+ * @param hasGateway whether its client ports serve etcd's JSON gateway
  * @param pingInterval the shortest time between two pings of a gRPC client that it permits
  * @param decompressesBodies whether REST decompresses bodies
  * @param clientUrls the URLs that etcd's clients get for it; empty if they follow from its address
@@ -63,15 +65,16 @@ import java.util.function.Consumer;
  * @param issuers others whose tokens clients can log in with
  * @param tokens the tokens that a login returns
  * @param placement where it runs, and how much it should lead
- * @param flaws what keeps it from founding a cluster
  */
 public record NodeConfig(
         Topology topology,
         Binds binds,
         Set<String> hostNames,
+        Set<String> restHostNames,
         boolean hasSwaggerUi,
         boolean hasConsole,
         boolean hasGrpcOnHttpPort,
+        boolean hasGateway,
         Duration pingInterval,
         boolean decompressesBodies,
         List<String> clientUrls,
@@ -97,8 +100,7 @@ public record NodeConfig(
         Duration compareInterval,
         List<IssuerOptions> issuers,
         TokenOptions tokens,
-        Placement placement,
-        Flaws flaws) {
+        Placement placement) {
 
     /** The default data directory. */
     static final Path DEFAULT_DATA = Path.of("data", "single");
@@ -111,21 +113,18 @@ public record NodeConfig(
      *
      * @param sources has the sources of the settings
      * @param environment the variables whose names are checked
-     * @param warnings receives a message for each setting that is ignored or may be misread
-     * @throws ConfigException if a setting is unknown or invalid, or if the settings contradict each other
+     * @param warnings receives a message for each harmless mistake
+     * @throws ConfigException if a setting is unknown, is invalid or would not take effect, or if the settings contradict
+     *     each other
      */
     public static NodeConfig read(
             SmallRyeConfigBuilder sources, Map<String, String> environment, Consumer<String> warnings) {
-        Flaws.Collector flaws = new Flaws.Collector(warnings);
-        NodeSettings settings = SettingSources.read(sources, environment, flaws);
+        NodeSettings settings = SettingSources.read(sources, environment, warnings);
         try {
-            Topology topology = topology(settings, flaws);
+            Topology topology = topology(settings);
             StorageOptions storage = storage(settings.storage());
-            FormationPlan formation = ClusterSettings.plan(settings, topology);
-            boolean isAlone = formation.mode() == FormationPlan.Mode.STATIC
-                    && topology.nodes().size() == 1
-                    && formation.seeds().isEmpty();
-            TlsSettings.Sides tls = TlsSettings.read(settings, topology.self(), isAlone, flaws);
+            FormationPlan formation = ClusterSettings.plan(settings, topology, warnings);
+            TlsSettings.Sides tls = TlsSettings.read(settings, topology.self(), warnings);
             Binds binds = Binds.of(
                     topology, settings, tls.clients().isPresent(), tls.peers().isPresent());
             boolean exposesPeers = !binds.peers().stream().allMatch(socket -> Hosts.isLoopback(socket.host()));
@@ -133,9 +132,11 @@ public record NodeConfig(
                     topology,
                     binds,
                     HostNames.of(topology.self(), settings),
+                    HostNames.forRest(topology.self(), settings),
                     settings.swaggerUi().orElse(binds.hasLocalHttp()),
                     settings.console(),
                     settings.grpcOnHttpPort(),
+                    settings.grpcGateway(),
                     settings.grpcKeepaliveMinTime(),
                     settings.decompressBodies(),
                     NamedMembers.clientUrls(settings),
@@ -144,14 +145,15 @@ public record NodeConfig(
                     !settings.insecure() && (binds.exposePlaintext() || (exposesPeers && tls.haveUnverifiedPeers())),
                     settings.auditFile(),
                     formation,
-                    settings.cluster().foundingDelay(),
+                    ClusterSettings.foundingDelay(
+                            settings, formation, topology.self().peer(), exposesPeers),
                     settings.cluster().exitWhenExcluded(),
                     settings.cluster().strictReconfigCheck(),
                     settings.cluster().prepareReservations(),
                     settings.engine().strip().toLowerCase(Locale.ROOT),
                     storage,
                     space(settings, storage),
-                    replica(settings, flaws),
+                    replica(settings, warnings),
                     TransportOptions.defaults(),
                     settings.compaction().retention(),
                     notNegative(settings.compaction().maxRevisions()),
@@ -166,8 +168,7 @@ public record NodeConfig(
                     new Placement(
                             settings.memberZone().orElse("").strip(),
                             settings.memberHost().orElse("").strip(),
-                            settings.leaderPriority()),
-                    flaws.found());
+                            settings.leaderPriority()));
         } catch (IllegalArgumentException outOfRange) {
             throw new ConfigException("invalid setting: " + outOfRange.getMessage());
         }
@@ -233,7 +234,7 @@ public record NodeConfig(
         return revisions;
     }
 
-    private static ReplicaOptions replica(NodeSettings settings, Flaws.Collector flaws) {
+    private static ReplicaOptions replica(NodeSettings settings, Consumer<String> warnings) {
         NodeSettings.Protocol protocol = settings.protocol();
         MemoryPlan memory = MemoryPlan.ofProcess();
         Tuning usual = Tuning.defaults();
@@ -251,11 +252,11 @@ public record NodeConfig(
                 new ReplicaOptions.Tail(
                         tailEntries(settings.storage()), settings.storage().tailBytes()),
                 memory.queueBytes(),
-                RequestSettings.largest(settings, memory, flaws::warn));
+                RequestSettings.largest(settings, memory, warnings));
     }
 
-    private static Topology topology(NodeSettings settings, Flaws.Collector flaws) {
-        Topology named = named(settings, flaws);
+    private static Topology topology(NodeSettings settings) {
+        Topology named = named(settings);
         Topology.Addresses self = named.self();
         Topology.Addresses moved = new Topology.Addresses(
                 self.label(),
@@ -281,7 +282,7 @@ public record NodeConfig(
         return Path.of("data", name);
     }
 
-    private static Topology named(NodeSettings settings, Flaws.Collector flaws) {
+    private static Topology named(NodeSettings settings) {
         Optional<Path> data = settings.data().map(Path::of);
         boolean byFlags = settings.id().isPresent()
                 || settings.addr().isPresent()
@@ -298,7 +299,7 @@ public record NodeConfig(
             int index = settings.index()
                     .orElseThrow(() ->
                             new ConfigException("a cluster file needs the index of this node: set --index, from 0"));
-            return ClusterFile.read(Path.of(settings.clusterFile().get()), index, data.orElse(null), flaws::add);
+            return ClusterFile.read(Path.of(settings.clusterFile().get()), index, data.orElse(null));
         }
         if (settings.index().isPresent()) {
             throw new ConfigException("--index needs a cluster file: set --cluster FILE");
@@ -318,8 +319,21 @@ public record NodeConfig(
                 .orElse(new Address("localhost", DEFAULT_PEER_PORT));
         Path directory = data.orElseGet(
                 () -> settings.name().map(NodeConfig::directoryOf).orElse(DEFAULT_DATA));
-        return members.map(list -> NamedMembers.read(list, settings, directory, flaws))
+        return members.map(list -> NamedMembers.read(list, settings, directory))
                 .orElseGet(() -> new Topology(1, directory, List.of(NamedMembers.own(1, peer, settings))));
+    }
+
+    /**
+     * Checks that other machines reach the node only with TLS, unless {@code --insecure} is set.
+     *
+     * @throws ConfigException otherwise
+     */
+    public void requireProtection() {
+        if (isUnprotected) {
+            throw new ConfigException("other machines could read and change all data, because " + name()
+                    + " would listen on public addresses without TLS. Set --tls-cert, --tls-key and --tls-ca, or listen"
+                    + " only on this machine with --listen localhost, or allow it with --insecure (PAXOSKV_INSECURE=true)");
+        }
     }
 
     /** Whether other machines can send requests without a client certificate while authentication is disabled. */

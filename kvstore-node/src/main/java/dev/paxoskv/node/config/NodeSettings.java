@@ -125,6 +125,13 @@ public interface NodeSettings {
     Optional<List<String>> allowedHosts();
 
     /**
+     * Those of the {@code allowed-hosts} that the REST API also accepts in plain text while authentication is disabled.
+     *
+     * <p>Default: all of them.
+     */
+    Optional<List<String>> restAllowedHosts();
+
+    /**
      * Whether the HTTP port serves Swagger UI at {@code /q/swagger-ui}, where you can try the REST API.
      *
      * <p>Default: {@code true} if the HTTP port listens only on loopback.
@@ -144,6 +151,11 @@ public interface NodeSettings {
     @WithDefault("true")
     @WithConverter(StrictBoolean.class)
     boolean grpcOnHttpPort();
+
+    /** Whether the client gRPC port serves etcd's JSON gateway at {@code /v3/}. */
+    @WithDefault("true")
+    @WithConverter(StrictBoolean.class)
+    boolean grpcGateway();
 
     /**
      * The shortest permitted time between two keepalive pings. The client gRPC port disconnects a client that keeps
@@ -233,7 +245,7 @@ public interface NodeSettings {
 
         /**
          * How long a revision stays readable after a newer one has replaced it, and therefore how far back you can undo
-         * a change. {@code 0} means no limit.
+         * a change. It needs a unit. {@code 0} means no limit.
          */
         @WithDefault("5m")
         @WithConverter(DurationSetting.class)
@@ -540,10 +552,12 @@ public interface NodeSettings {
         /**
          * How long a node with an empty data directory listens for members of an existing cluster before it creates a
          * new cluster.
+         *
+         * <p>Default: {@code 3s} if the node lists only itself, with a peer address that is not loopback; otherwise
+         * {@code 0s}.
          */
-        @WithDefault("0s")
         @WithConverter(DurationSetting.class)
-        Duration foundingDelay();
+        Optional<Duration> foundingDelay();
 
         /**
          * Whether the process exits when the node is excluded because its member was removed, or because its data

@@ -11,6 +11,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
     private static final Pattern SOURCE = Pattern.compile("PropertiesConfigSource\\[source=file:(/.*)]");
     private static final Pattern OWN_SETTING = Pattern.compile("(?im)^\\W*(paxoskv|quarkus)[._]");
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^\\h*(?:export\\h+)?(PAXOSKV_\\w+)\\h*=");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^\\h*(?:export\\h+)?(PAXOSKV_\\w+)\\h*=(.*)");
 
     /**
      * Leaves out a {@code .env} that cannot be parsed and belongs to another program.
@@ -69,7 +70,7 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
     }
 
     /** Quarkus' parser can lose a line after one that ends with a carriage return alone. Java's does not. */
-    static void checkLineEnds(ConfigSource source, Flaws.Collector flaws) {
+    static void checkLineEnds(ConfigSource source, SettingProblems problems) {
         Matcher name = SOURCE.matcher(source.getName());
         if (!name.matches()) {
             return;
@@ -81,23 +82,33 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
                 .sorted()
                 .toList();
         if (!lost.isEmpty()) {
-            flaws.add("the settings " + lost + " in " + file + " are ignored: save the file with Unix line ends."
-                    + " If the node has data, also remove them, so that its settings stay the same");
+            problems.reject("cannot read the settings " + lost + " in " + file + ": save the file with Unix line ends"
+                    + (lost.contains(SettingNames.PREFIX + "data") ? SettingSources.keepData("data") : ""));
         }
     }
 
-    /** Warns of lines in {@code .env} that other programs would read as variables, unless a shell has done so. */
-    static void checkVariables(Path directory, Map<String, String> environment, Flaws.Collector flaws) {
+    /**
+     * Returns the environment together with the variables that other programs would read from {@code .env}. Rejects a setting
+     * among them that Quarkus does not read, unless a shell has done so.
+     */
+    static Map<String, String> withDotEnv(Path directory, Map<String, String> environment, SettingProblems problems) {
         Path file = directory.resolve(".env");
         String text = text(file);
         Properties read = parse(text).orElseGet(Properties::new);
-        for (Matcher line = ASSIGNMENT.matcher(text); line.find(); ) {
+        Map<String, String> variables = new HashMap<>(environment);
+        // a byte order mark and the other bytes of UTF-16 hide names from Quarkus
+        for (Matcher line = ASSIGNMENT.matcher(text.replaceAll("[\\x00\\x{FEFF}\\x{FFFD}]", "")); line.find(); ) {
             String name = line.group(1);
+            variables.putIfAbsent(name, read.getProperty(name, line.group(2)));
             if (!read.containsKey(name) && !environment.containsKey(name)) {
-                flaws.warn(name + " in " + file + " is ignored: its line must neither begin with 'export', nor follow"
-                        + " one that ends with a backslash");
+                Variables.settingOf(name)
+                        .ifPresent(setting -> problems.reject("cannot read " + name + " in " + file
+                                + ": its line must neither begin with 'export' or a byte order mark, nor follow one that"
+                                + " ends with a backslash, and the file must be UTF-8"
+                                + SettingSources.keepData(setting)));
             }
         }
+        return variables;
     }
 
     /** Empty unless it is a readable file. A pipe could be read only once. */

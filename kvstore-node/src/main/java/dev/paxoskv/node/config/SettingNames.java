@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The names of the settings in {@link NodeSettings}. */
 final class SettingNames {
@@ -23,7 +24,16 @@ final class SettingNames {
             .sorted()
             .toList();
 
+    private static final Pattern ESSENTIAL =
+            Pattern.compile("(tls|peer-tls|login|oidc|service-account|compaction)\\..*|listen.*|audit-file"
+                    + "|console|swagger-ui|grpc-on-http-port|grpc-gateway|data|storage\\.(data-)?quota");
+
     private SettingNames() {}
+
+    /** Whether a setting protects access or data, so that its default must never take the place of a mistake. */
+    static boolean isEssential(String name) {
+        return ESSENTIAL.matcher(name).matches();
+    }
 
     /** Returns a name as it is written in an environment variable. */
     static String variable(String name) {

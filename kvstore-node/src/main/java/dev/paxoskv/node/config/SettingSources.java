@@ -7,27 +7,50 @@ import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SysPropConfigSource;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the settings from system properties, variables and files, and finds those that would be misread or ignored. */
-final class SettingSources {
+public final class SettingSources {
     private static final String DATA = SettingNames.PREFIX + "data";
     private static final Pattern WITHOUT_UNIT = Pattern.compile("\\+?(?=.*[1-9])[\\d.]+");
 
+    /** Without these, a node would use another directory, or found a cluster alone. */
+    private static final Set<String> NEVER_EMPTY = Set.of("name", "cluster-file", "cluster.members");
+
     private SettingSources() {}
+
+    /** Returns the value of a property that stands for this text, without the expansion of {@code ${NAME}} and {@code $$}. */
+    public static String literal(String text) {
+        return text.replace("$", "\\$");
+    }
+
+    /**
+     * Returns the value of a property, for a command that replaces a missing one with a default of its own.
+     *
+     * @throws ConfigException if the property is set, but would not take effect
+     */
+    public static Optional<String> valueOf(SmallRyeConfig config, String property) {
+        SettingProblems problems = new SettingProblems(_ -> {});
+        check(config, property.substring(SettingNames.PREFIX.length()), problems);
+        problems.requireNone();
+        return config.getOptionalValue(property, String.class);
+    }
 
     /**
      * Reads the settings.
      *
      * @param sources has the sources of the settings
-     * @throws ConfigException if a setting is unknown or has an invalid value
+     * @throws ConfigException if a setting is unknown, has an invalid value, or would not take effect
      */
-    static NodeSettings read(SmallRyeConfigBuilder sources, Map<String, String> environment, Flaws.Collector flaws) {
+    static NodeSettings read(SmallRyeConfigBuilder sources, Map<String, String> environment, Consumer<String> warnings) {
         SmallRyeConfig config;
         try {
             config = sources.addDiscoveredConverters()
@@ -37,15 +60,17 @@ final class SettingSources {
         } catch (ConfigValidationException invalid) {
             throw new ConfigException(SettingErrors.of(invalid));
         }
-        config.getConfigSources().forEach(source -> checkEncoding(source, flaws));
-        config.getConfigSources().forEach(source -> SettingFiles.checkLineEnds(source, flaws));
-        SettingFiles.checkVariables(Path.of(System.getProperty("user.dir")), environment, flaws);
-        Variables.check(environment, name -> !given(config, name).orElse("").isEmpty(), flaws);
-        for (String name : SettingNames.ALL) {
-            given(config, name)
-                    .ifPresentOrElse(value -> checkValue(name, value, flaws), () -> checkAbsent(config, name, flaws));
-        }
-        return config.getConfigMapping(NodeSettings.class);
+        SettingProblems problems = new SettingProblems(warnings);
+        config.getConfigSources().forEach(source -> checkEncoding(source, problems));
+        config.getConfigSources().forEach(source -> SettingFiles.checkLineEnds(source, problems));
+        Map<String, String> variables =
+                SettingFiles.withDotEnv(Path.of(System.getProperty("user.dir")), environment, problems);
+        Variables.check(variables, name -> given(config, name).filter(value -> !value.isEmpty()), problems);
+        SettingNames.ALL.forEach(name -> check(config, name, problems));
+        NodeSettings settings = config.getConfigMapping(NodeSettings.class);
+        Prerequisites.check(settings, name -> given(config, name).isPresent(), problems);
+        problems.requireNone();
+        return settings;
     }
 
     /** Returns the value of a setting, unless it comes from the defaults, whose source has the lowest priority. */
@@ -54,51 +79,83 @@ final class SettingSources {
         return Optional.ofNullable(found.getConfigSourceOrdinal() > 0 ? found.getValue() : null);
     }
 
-    /** An optional setting has no value if a variable in it cannot be expanded. */
-    private static void checkAbsent(SmallRyeConfig config, String name, Flaws.Collector flaws) {
-        Optional<String> written = Expressions.withoutExpansion(() -> given(config, name));
-        written.ifPresent(value -> flaws.warn(SettingNames.PREFIX + name + " is ignored, because \"" + value
-                + "\" names a variable that is not set"));
+    private static void check(SmallRyeConfig config, String name, SettingProblems problems) {
+        String setting = SettingNames.PREFIX + name;
+        Optional<String> value = given(config, name);
+        if (value.isEmpty()) {
+            // an optional setting has no value if a variable in it cannot be expanded
+            Expressions.withoutExpansion(() -> given(config, name))
+                    .ifPresent(written -> problems.reject(setting + " names a variable that is not set in \"" + written
+                            + "\": set the variable, or remove the setting" + keepData(name)));
+        } else if (!value.get().isEmpty()) {
+            boolean isArgument = config.getConfigValue(setting).getConfigSourceOrdinal() == SysPropConfigSource.ORDINAL;
+            checkText(name, value.get(), isArgument, problems);
+            checkUnit(name, value.get().strip(), problems);
+        } else if (SettingNames.isEssential(name) || NEVER_EMPTY.contains(name)) {
+            problems.reject(setting + " is empty; give it a value, or remove it to use the default" + keepData(name));
+        } else {
+            problems.warn(setting + " is empty, and is ignored");
+        }
     }
 
-    private static void checkValue(String name, String value, Flaws.Collector flaws) {
+    /**
+     * Finds what a shell would have removed from a file of variables.
+     *
+     * @param isArgument whether the value is from the command line, where a space must have been meant
+     */
+    private static void checkText(String name, String value, boolean isArgument, SettingProblems problems) {
         String setting = SettingNames.PREFIX + name;
-        if (value.isEmpty()) {
-            flaws.warn(setting + " is empty, and is ignored");
-        } else if (setting.equals(DATA) && value.endsWith("\r")) {
-            flaws.add(DATA + " ends with a carriage return: save the file that sets it with Unix line"
-                    + " ends, and rename the data directory if it exists under this name");
-        } else if (value.matches("([\"']).*\\1|.*\\s#.*") || (setting.equals(DATA) && value.endsWith(" "))) {
-            flaws.warn(setting + " has quotes, a comment or a final space, which count as part of its value");
-        } else if (SettingNames.isDuration(name)
-                && WITHOUT_UNIT.matcher(value.strip()).matches()) {
-            String message = setting + " has no unit, and is read as seconds; write " + value.strip() + "s";
-            if (name.equals("compaction.retention")) {
-                flaws.add(message + ", or " + value.strip() + "h for the meaning in etcd");
+        boolean isData = setting.equals(DATA);
+        boolean hasRest = value.matches("(?s).*\\s#.*") || (isData && value.endsWith(" "));
+        if (isData && value.endsWith("\r")) {
+            problems.reject(DATA + " ends with a carriage return: save the file that sets it with Unix line ends"
+                    + keepData(name));
+        } else if (value.matches("([\"']).*\\1") || (hasRest && !isArgument)) {
+            String message = setting + " has quotes, a comment or a final space, which count as part of its value";
+            if (SettingNames.isEssential(name)) {
+                problems.reject(message + ": remove them" + keepData(name));
             } else {
-                flaws.warn(message);
+                problems.warn(message);
             }
         }
     }
 
+    private static void checkUnit(String name, String value, SettingProblems problems) {
+        if (!SettingNames.isDuration(name) || !WITHOUT_UNIT.matcher(value).matches()) {
+            return;
+        }
+        String setting = SettingNames.PREFIX + name;
+        if (name.equals("compaction.retention")) {
+            problems.reject(
+                    setting + " has no unit: write " + value + "h for hours, as in etcd, or " + value + "s for seconds");
+        } else {
+            problems.warn(setting + " has no unit, and is read as seconds; write " + value + "s");
+        }
+    }
+
+    /** Returns the end of a message about a setting, which advises against a correction that would leave data behind. */
+    static String keepData(String name) {
+        return name.equals("data")
+                ? ". If the node has run with this mistake, first move its data to the intended directory"
+                : "";
+    }
+
     /** Quarkus reads a properties file as plain UTF-8, so a byte order mark or UTF-16 becomes part of the names. */
-    private static void checkEncoding(ConfigSource source, Flaws.Collector flaws) {
+    private static void checkEncoding(ConfigSource source, SettingProblems problems) {
         for (String name : source.getPropertyNames()) {
             String visible = name.replaceAll("[^!-~]", "");
             if (!name.startsWith(SettingNames.PREFIX) && visible.startsWith(SettingNames.PREFIX)) {
-                flaws.add(visible + " in "
+                problems.reject("cannot read " + visible + " in "
                         + source.getName().replaceFirst("^\\w+\\[source=(?:file:)?(.*)]$", "$1")
-                        + " is ignored: save the file as UTF-8 without a byte order mark. If the node has data, also remove"
-                        + " the setting, so that its settings stay the same");
-            } else if (!name.startsWith("PAXOSKV_") && visible.startsWith("PAXOSKV_")) {
-                flaws.warn(visible + " is ignored: save the file that sets it as UTF-8 without a byte order mark");
+                        + ": save the file as UTF-8 without a byte order mark"
+                        + keepData(visible.substring(SettingNames.PREFIX.length())));
             }
         }
     }
 
     /**
      * A file of variables with Windows line ends leaves a carriage return at the end of each value. The data directory keeps
-     * it, because a node must not start with an empty directory if its data is in one with the other name.
+     * it and is rejected, because the node's data may be in a directory with either name.
      */
     private static final class WithoutCarriageReturn implements ConfigSourceInterceptor {
         @Override

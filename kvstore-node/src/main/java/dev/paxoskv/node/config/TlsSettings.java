@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Validates the TLS settings together with the files that they name. */
@@ -19,11 +20,10 @@ final class TlsSettings {
     private final NodeSettings.Tls tls;
     private final NodeSettings.PeerTls peer;
     private final Topology.Addresses self;
-    private final Flaws.Collector flaws;
+    private final Consumer<String> warnings;
     private final List<String> protocols;
     private final List<String> cipherSuites;
     private final boolean hasPlainListener;
-    private final boolean isAlone;
 
     /** The options of both sides of a node, each empty for plain text. They are equal if one certificate serves both. */
     record Sides(Optional<TlsOptions> clients, Optional<TlsOptions> peers) {
@@ -34,14 +34,13 @@ final class TlsSettings {
         }
     }
 
-    private TlsSettings(NodeSettings settings, Topology.Addresses self, boolean isAlone, Flaws.Collector flaws) {
-        this.isAlone = isAlone;
+    private TlsSettings(NodeSettings settings, Topology.Addresses self, Consumer<String> warnings) {
         tls = settings.tls();
         peer = settings.peerTls();
         this.self = self;
-        this.flaws = flaws;
+        this.warnings = warnings;
         protocols = TlsVersions.protocols(tls);
-        cipherSuites = TlsVersions.cipherSuites(tls, flaws::warn);
+        cipherSuites = TlsVersions.cipherSuites(tls, warnings);
         hasPlainListener = Stream.of(settings.listenClientUrls(), settings.listenClientHttpUrls())
                 .flatMap(urls -> urls.orElse(List.of()).stream())
                 .anyMatch(url -> url.strip().matches("(http|unix)://.*"));
@@ -51,14 +50,13 @@ final class TlsSettings {
      * Creates the options from the settings.
      *
      * @param self the addresses of this node, which its certificate should be valid for
-     * @param isAlone whether no other nodes are configured, so that the certificate is only used by servers
      * @throws ConfigException if a setting is missing or a file cannot be used
      */
-    static Sides read(NodeSettings settings, Topology.Addresses self, boolean isAlone, Flaws.Collector flaws) {
-        Sides sides = new TlsSettings(settings, self, isAlone, flaws).sides();
+    static Sides read(NodeSettings settings, Topology.Addresses self, Consumer<String> warnings) {
+        Sides sides = new TlsSettings(settings, self, warnings).sides();
         Stream.concat(sides.clients().stream(), sides.peers().stream())
                 .distinct()
-                .forEach(options -> check(options, flaws));
+                .forEach(TlsSettings::check);
         return sides;
     }
 
@@ -69,7 +67,7 @@ final class TlsSettings {
             throw new ConfigException("paxoskv.peer-tls.enabled is false; remove the other settings of peer-tls");
         }
         if (!hasClientSide && !hasPeerSide && namedMode().isEmpty()) {
-            flaws.add(invalidMode() + "; remove it, because a node without certificates does not use TLS");
+            throw new ConfigException(invalidMode() + "; remove it, because a node without certificates does not use TLS");
         }
         boolean isShared = peer.enabled() && !hasPeerSide;
         Optional<TlsOptions> clients = hasClientSide ? Optional.of(clients(isShared)) : Optional.empty();
@@ -107,7 +105,7 @@ final class TlsSettings {
                     + " without TLS have no certificate: enable TLS first");
         }
         if (tls.clientCertAuth() && hasPlainListener) {
-            flaws.warn("clients of the URLs with http:// or unix:// need no certificate; use https:// to require one");
+            warnings.accept("clients of the URLs with http:// or unix:// need no certificate; use https:// to require one");
         }
         TlsPolicy policy = policy(tls.allowedNames(), tls.allowedHosts());
         if (policy.restrictsNames() && !tls.clientCertAuth()) {
@@ -166,7 +164,7 @@ final class TlsSettings {
                 policy(peer.allowedNames(), peer.allowedHosts()));
     }
 
-    /** An unusable second certificate is only a warning if the first one can take its place, as with release 0.3. */
+    /** A defect of the second certificate is an error if the first one could replace it. */
     private TlsOptions withClientCertificate(TlsOptions single) {
         if (!isAnySet(peer.clientCertFile(), peer.clientKeyFile())
                 || !(single.certificate() instanceof PemFiles files)) {
@@ -175,23 +173,17 @@ final class TlsSettings {
         TlsOptions both = single.with(files.withClient(
                 peer.clientCertFile().orElse(files.certificate()),
                 peer.clientKeyFile().orElse(files.key())));
-        boolean lacksClientUsage = lacksClientUsage(single);
-        String problem;
+        String failure = "cannot use the client certificate for peers: ";
         try (TlsIdentity client = new TlsIdentity(both.outgoing().orElseThrow())) {
             Optional<String> rejection = client.rejectionByMembers();
-            if (rejection.isEmpty() || lacksClientUsage) {
-                return both;
+            if (rejection.isPresent() && !lacksClientUsage(single)) {
+                throw new ConfigException(failure + rejection.get()
+                        + ". Replace it, or remove paxoskv.peer-tls.client-cert-file and client-key-file to use " + files);
             }
-            problem = rejection.get();
+            return both;
         } catch (TlsException unusable) {
-            problem = String.valueOf(unusable.getMessage());
+            throw new ConfigException(failure + unusable.getMessage());
         }
-        String message = "cannot use the client certificate for peers: " + problem;
-        if (!isAlone && lacksClientUsage) {
-            throw new ConfigException(message);
-        }
-        flaws.warn(message + "; connecting with the certificate in " + files);
-        return single;
     }
 
     private static boolean lacksClientUsage(TlsOptions options) {
@@ -242,9 +234,11 @@ final class TlsSettings {
         };
     }
 
-    private static void check(TlsOptions options, Flaws.Collector flaws) {
+    private static void check(TlsOptions options) {
         try (TlsIdentity identity = new TlsIdentity(options)) {
-            identity.findTruncatedFiles(flaws::add);
+            identity.findTruncatedFiles(problem -> {
+                throw new ConfigException("cannot use TLS: " + problem);
+            });
         } catch (TlsException unusable) {
             throw new ConfigException("cannot use TLS: " + unusable.getMessage());
         }

@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Checks the names of the environment variables that start with {@code PAXOSKV_}. A misspelled setting would be ignored, so
- * that a node may found a cluster instead of joining one. Not every unknown name is a mistake, because scripts and
- * Kubernetes use the prefix too.
+ * that a node may lack a protection, or found a cluster instead of joining one. Not every unknown name is a mistake, because
+ * scripts and Kubernetes use the prefix too.
  */
 public final class Variables {
     private static final String PREFIX = "PAXOSKV_";
@@ -22,6 +23,7 @@ public final class Variables {
     /** The variables of the launcher, the scripts and the client commands. A node inherits them. */
     private static final Set<String> OF_TOOLS = Set.of(
             "AOT_CACHE",
+            "ASSUME_STOPPED",
             "HOME",
             "JAVA_OPTS",
             "KEYTOOL_PASSWORD",
@@ -48,8 +50,12 @@ public final class Variables {
             "TOKEN",
             "USER");
 
-    /** A cluster can be founded without these, so a similar name, such as a script's MEMBER_PORT, is no flaw. */
+    /** A cluster can be founded without these, so a similar name, such as a script's MEMBER_PORT, is no mistake. */
     private static final Set<String> HARMLESS = Set.of("MEMBER_ZONE", "MEMBER_HOST", "LEADER_PRIORITY");
+
+    /** Names that ask for a protection, a directory or a retention, although they are not close to a setting. */
+    private static final Pattern ESSENTIAL_TOPIC = Pattern.compile(
+            "((PEER_)?(TLS|SSL)|LOGIN|AUTH|OIDC|SERVICE_ACCOUNT|AUDIT|COMPACTION|RETENTION|DATA(DIR)?)(_.*)?");
 
     private static final String OF_OPERATOR = "OPERATOR_";
 
@@ -78,36 +84,74 @@ public final class Variables {
     private Variables() {}
 
     /**
-     * Warns of each unknown variable. A near miss of a setting that is not set is a flaw. No message contains a value, which
-     * may be a secret.
+     * Checks the variables that the nodes of a cluster file will inherit.
      *
-     * @param isSet whether a setting, such as {@code cluster.seeds}, has a value from another source than a variable
+     * @throws ConfigException if one would stop them
      */
-    public static void check(Map<String, String> environment, Predicate<String> isSet, Flaws.Collector flaws) {
-        Set<String> unset = SettingNames.ALL.stream()
-                .filter(setting -> !isSet.test(setting) && !(setting.equals("data") && isSet.test("cluster-file")))
-                .map(SettingNames::variable)
-                .filter(name -> !environment.containsKey(PREFIX + name) && !HARMLESS.contains(name))
-                .collect(Collectors.toSet());
+    public static void checkInherited(Map<String, String> environment, Consumer<String> warnings) {
+        SettingProblems problems = new SettingProblems(warnings);
+        check(
+                environment,
+                setting -> Set.of("cluster-file", "index").contains(setting)
+                        ? Optional.of(setting)
+                        : Optional.ofNullable(environment.get(PREFIX + SettingNames.variable(setting))),
+                problems);
+        problems.requireNone();
+    }
+
+    /**
+     * Rejects each unknown variable that is probably meant as a setting, and warns of the others. No message contains a value,
+     * which may be a secret.
+     *
+     * @param given returns the value that a setting, such as {@code cluster.seeds}, has from any source but its default
+     */
+    static void check(
+            Map<String, String> environment, Function<String, Optional<String>> given, SettingProblems problems) {
         new TreeMap<>(environment).forEach((variable, value) -> {
+            String visible = variable.replaceAll("[^!-~]", "");
             if (variable.startsWith(PREFIX) && !isKnown(variable, value)) {
-                // a script turns one of its own options off with these values
-                report(variable, value.isEmpty() || value.equals("false") ? Set.of() : unset, flaws);
+                report(variable, value, given, problems);
+            } else if (!variable.startsWith(PREFIX) && visible.startsWith(PREFIX)) {
+                problems.reject("cannot read " + visible + ": save the file that sets it as UTF-8 without a byte order"
+                        + " mark" + SettingSources.keepData(settingOf(visible).orElse("")));
             }
         });
     }
 
-    private static void report(String variable, Set<String> unset, Flaws.Collector flaws) {
-        Optional<String> intended = intended(variable.substring(PREFIX.length()));
-        String message = variable + " is not a setting, and is ignored"
-                + intended.map(name -> "; did you mean " + PREFIX + name + "?").orElse("");
-        if (intended.filter(name -> unset.contains(name.replaceFirst("=.*", "")))
-                .isPresent()) {
-            flaws.add(
-                    message + " If the node has data, remove the variable instead, so that its settings stay the same");
+    /** Returns the setting that a variable sets; empty if there is none. */
+    static Optional<String> settingOf(String variable) {
+        return SettingNames.ALL.stream()
+                .filter(setting -> variable.equals(PREFIX + SettingNames.variable(setting)))
+                .findFirst();
+    }
+
+    private static void report(
+            String variable, String value, Function<String, Optional<String>> given, SettingProblems problems) {
+        String name = SettingNames.variable(variable.substring(PREFIX.length()));
+        Optional<String> intended = intended(name);
+        Optional<String> setting = intended.flatMap(found -> settingOf(PREFIX + found.replaceFirst("=.*", "")));
+        boolean isMistake = setting.map(found -> isMeantAs(found, value, given.apply(found)))
+                .orElseGet(() -> !isOff(value) && ESSENTIAL_TOPIC.matcher(name).matches());
+        String hint = intended.map(found -> "; did you mean " + PREFIX + found + "?").orElse("");
+        if (isMistake) {
+            problems.reject(variable + " is not a setting" + (hint.isEmpty() ? "." : hint)
+                    + " Correct the name, or remove the variable" + SettingSources.keepData(setting.orElse("")));
         } else {
-            flaws.warn(message);
+            problems.warn(variable + " is not a setting, and is ignored" + hint);
         }
+    }
+
+    /** A script may have a variable of its own, whose value it passes to the setting. */
+    private static boolean isMeantAs(String setting, String value, Optional<String> actual) {
+        if (SettingNames.isEssential(setting)) {
+            return !value.isEmpty() && !actual.equals(Optional.of(value));
+        }
+        return actual.isEmpty() && !isOff(value) && !HARMLESS.contains(SettingNames.variable(setting));
+    }
+
+    /** A script turns one of its own options off with these values. */
+    private static boolean isOff(String value) {
+        return value.isEmpty() || value.equals("false");
     }
 
     private static boolean isKnown(String variable, String value) {
@@ -119,8 +163,7 @@ public final class Variables {
                 || (variable.endsWith("_PORT") && SERVICE_URL.matcher(value).matches());
     }
 
-    private static Optional<String> intended(String typed) {
-        String name = SettingNames.variable(typed);
+    private static Optional<String> intended(String name) {
         return Optional.ofNullable(MISTAKEN.get(name))
                 .or(() -> Spelling.closest(name, KNOWN))
                 .or(() -> abbreviated(name));

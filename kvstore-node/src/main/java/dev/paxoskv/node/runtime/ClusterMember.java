@@ -12,7 +12,6 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Genesis;
-import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.paxos.standing.Verdict;
@@ -200,13 +199,8 @@ final class ClusterMember implements RenewalBackup {
     }
 
     private void checkSettings(NodeStorage opened) {
-        Optional<Membership> membership = Rejoin.membership(opened);
-        membership.ifPresent(found -> IdentityCheck.check(config, opened.member(), found.genesis(), found.latest()));
-        PlaintextCheck.check(
-                config,
-                membership
-                        .flatMap(found -> found.latest().member(opened.member()))
-                        .filter(Member::isStarted));
+        Rejoin.membership(opened)
+                .ifPresent(found -> IdentityCheck.check(config, opened.member(), found.genesis(), found.latest()));
     }
 
     private FormationRunner runner(NodeStorage opened, Optional<Membership> membership) {
@@ -222,9 +216,6 @@ final class ClusterMember implements RenewalBackup {
     }
 
     private void form(NodeStorage opened, Genesis genesis, MemberId member) {
-        if (genesis.configuration().member(opened.member()).isPresent()) {
-            config.flaws().requireNoneToFound();
-        }
         opened.form(genesis, member);
         rejoin.joined();
     }

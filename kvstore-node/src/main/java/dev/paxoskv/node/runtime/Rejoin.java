@@ -84,18 +84,12 @@ final class Rejoin {
         long committed = opened.recovered().chosenUpTo();
         long last = Math.max(committed, opened.log().lastSlot());
         opened.close();
-        Path kept = accept(invitation.get());
+        Path kept = accepted.accept(invitation.get());
         new KeptData(kept.toString(), replaced.toString(), last, KeptData.Role.INVITED).save();
         LOG.warnf(
                 "%s joins the recovered cluster at %s. Its data of cluster %s, committed up to log index %d, is kept in %s",
                 config.name(), invitation.get().address(), replaced, committed, kept);
         return engine.openUnloaded(config.dataDirectory(), options);
-    }
-
-    /** Sets the data aside, unless the node could not start without it. Returns where the data is. */
-    Path accept(Invitation invitation) {
-        PlaintextCheck.check(config, Optional.empty());
-        return accepted.accept(invitation);
     }
 
     /** Only a member that is out for good asks, so no other start waits for the network. */

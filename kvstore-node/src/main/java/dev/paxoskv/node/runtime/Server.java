@@ -115,7 +115,7 @@ public final class Server {
         tokenUses = new SavedTokenUses(config.dataDirectory(), authenticator);
         endpoint.shareTokenUses(new TokenUses(authenticator::recentTokens, authenticator::tokensUsedElsewhere));
         this.audit = audit;
-        knownHosts = new KnownHosts(config.hostNames(), tls::isCertifiedFor);
+        knownHosts = new KnownHosts(config.hostNames(), config.restHostNames(), tls::isCertifiedFor);
         Turns turns = new Turns(service, config.replica());
         new FairnessMetrics(registry).follow(turns);
         services = new Services(
@@ -167,7 +167,8 @@ public final class Server {
                 binds.clients(),
                 binds.httpClients(),
                 binds.metrics(),
-                binds.http().isEmpty());
+                binds.http().isEmpty(),
+                config.hasGateway());
         try {
             started.watches.start();
             started.applyRootPassword();

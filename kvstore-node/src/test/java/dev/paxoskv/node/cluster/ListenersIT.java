@@ -103,7 +103,7 @@ class ListenersIT {
             assertThat(Curl.ask(metrics + path)).endsWith(" 200");
         }
         assertThat(Curl.ask(metrics + "/api/v1/kv/a")).endsWith(" 404");
-        assertThat(Curl.ask(metrics + "/v3/maintenance/status", "-X", "POST")).endsWith(" 405");
+        assertThat(Curl.ask(metrics + "/v3/maintenance/status", "-X", "POST")).endsWith(" 404");
         assertThat(grpc(metrics)).contains("grpc-status: 12");
     }
 

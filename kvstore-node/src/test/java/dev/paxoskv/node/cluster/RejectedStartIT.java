@@ -70,7 +70,7 @@ class RejectedStartIT {
         Program run = node("[" + everywhere.clusterLine(directory.resolve("n1").toString()) + "]");
 
         assertThat(run.output()).contains("--tls-cert").contains("--insecure").doesNotContain("\tat ");
-        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.exitCode()).isEqualTo(2);
     }
 
     private Program node(String clusterFile) throws IOException {

@@ -24,7 +24,7 @@ public final class ConfigTargets {
                         List.of("[{\"data\": \"a\", \"rpc\": \"h:3000\", \"store\": \"h:4000\", \"grpc\": \"h:5000\"}]"
                                 .getBytes(UTF_8)),
                         Set.of(ConfigException.class, InvalidPathException.class),
-                        input -> ClusterFile.read(Files.write(file, input), 0, null, _ -> {})),
+                        input -> ClusterFile.read(Files.write(file, input), 0, null)),
                 new FuzzTarget(
                         "peer addresses",
                         List.of("2=h:5002,3=[::1]:5003".getBytes(UTF_8)),

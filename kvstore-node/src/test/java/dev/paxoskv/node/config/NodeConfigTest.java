@@ -94,7 +94,41 @@ class NodeConfigTest {
         }
         NodeConfig config = config(given);
         assertThat(config.binds().http().orElseThrow().host()).isEqualTo(host);
-        assertThat(config.isUnprotected()).isEqualTo(isUnprotected);
+        if (isUnprotected) {
+            assertThatExceptionOfType(ConfigException.class)
+                    .isThrownBy(config::requireProtection)
+                    .withMessageContainingAll("--tls-cert", "PAXOSKV_INSECURE=true");
+        } else {
+            config.requireProtection();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        peer-addr=10.0.0.1:3000                           | 3
+        id=1 addr=:5001 insecure=true                     | 3
+        peer-addr=10.0.0.1:3000 cluster.founding-delay=0  | 0
+        id=1 addr=:5001                                   | 0
+        http-addr=:4000 insecure=true                     | 0
+        id=1 addr=a:5001 peers=2=b:5002                   | 0
+        name=a peer-addr=a:3000 cluster.mode=managed      | 0
+        """)
+    void onlyASoleFounderThatOthersCanReachWaitsForItsOldCluster(String settings, int seconds) {
+        Map<String, String> given = new HashMap<>();
+        for (String setting : settings.split(" ", -1)) {
+            given.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+        }
+        assertThat(config(given).foundingDelay()).hasSeconds(seconds);
+    }
+
+    @Test
+    void anAddressHasAHostNameOrAnIpAddress() {
+        for (String host : List.of("a`id`", "a$(id)", "a;b", "[::1%$(id)]", "[a]", "::1")) {
+            rejects(Map.of("peer-addr", host + ":3000"), "a host name or an IP address");
+        }
+        for (String host : List.of("kv_1", "n-1.example.org.", "10.0.0.1", "[fe80::1%eth0]")) {
+            assertThat(Address.parse(host + ":3000", "test").host()).isEqualTo(host);
+        }
     }
 
     @Test

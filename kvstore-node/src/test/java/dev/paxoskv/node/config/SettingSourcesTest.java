@@ -12,6 +12,7 @@ import dev.paxoskv.node.tls.TestAuthority.Issued;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SysPropConfigSource;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -60,25 +61,90 @@ class SettingSourcesTest {
     }
 
     @Test
-    void warnsOfASettingWhoseVariableIsNotSet() {
-        Map<String, String> settings = Map.of("paxoskv.data", "/data/${UNSET}", "paxoskv.name", "${pod}", "pod", "a");
-        NodeConfig config = NodeConfig.read(
-                new SmallRyeConfigBuilder()
-                        .addDefaultInterceptors()
-                        .withSources(new PropertiesConfigSource(settings, "test", 100)),
-                Map.of(),
-                warnings::add);
-        assertThat(config.name()).isEqualTo("a");
-        assertThat(warnings)
-                .containsExactly(
-                        "paxoskv.data is ignored, because \"/data/${UNSET}\" names a variable that is not set");
+    void aVariableInAValueMustBeSet() {
+        assertThat(expanded(Map.of("paxoskv.name", "${pod}", "pod", "a")).name())
+                .isEqualTo("a");
+        assertThat(expanded(Map.of("paxoskv.data", "${UNSET:d}")).dataDirectory())
+                .isEqualTo(Path.of("d"));
+        for (String setting : List.of("paxoskv.data", "paxoskv.login.root-password-file", "paxoskv.cluster.members")) {
+            assertThatExceptionOfType(ConfigException.class)
+                    .isThrownBy(() -> expanded(Map.of(setting, "/data/${UNSET}")))
+                    .withMessageStartingWith(setting + " names a variable that is not set");
+        }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"d\"", "d # mine", "d "})
-    void warnsOfWhatOnlyAShellWouldRemove(String value) {
-        assertThat(config("DATA=" + value).dataDirectory()).isEqualTo(Path.of(value));
-        assertThat(warnings).singleElement().asString().contains("part of its value");
+    @ValueSource(strings = {"a$$b", "a${HOME}b", "vol${x}", "a$", "a\\$b", "a\\", "${a::b}", "a$}"})
+    void aLiteralValueIsNotExpanded(String text) {
+        assertThat(expanded(Map.of("paxoskv.data", SettingSources.literal(text)))
+                        .dataDirectory())
+                .isEqualTo(Path.of(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\"d\"", "'d'", "d # mine", "d ", "d\r"})
+    void rejectsADirectoryWithWhatOnlyAShellWouldRemove(String value) {
+        rejects("first move its data to the intended directory", "DATA=" + value);
+    }
+
+    @Test
+    void acceptsUnusualDirectoriesThatAreMeant() {
+        assertThat(config("DATA=ann's disk#1").dataDirectory()).isEqualTo(Path.of("ann's disk#1"));
+        SmallRyeConfigBuilder option = new SmallRyeConfigBuilder()
+                .withSources(new PropertiesConfigSource(
+                        Map.of("paxoskv.data", "disk #1"), "option", SysPropConfigSource.ORDINAL));
+        assertThat(NodeConfig.read(option, Map.of(), warnings::add).dataDirectory())
+                .isEqualTo(Path.of("disk #1"));
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aDefaultOfAnotherCommandHidesNoMistake() {
+        assertThat(SettingSources.valueOf(expanding(Map.of()).build(), "paxoskv.data"))
+                .isEmpty();
+        assertThat(SettingSources.valueOf(expanding(Map.of("paxoskv.data", "d")).build(), "paxoskv.data"))
+                .contains("d");
+        for (String value : List.of("", "${UNSET}/d", "d # mine")) {
+            assertThatExceptionOfType(ConfigException.class)
+                    .isThrownBy(() -> SettingSources.valueOf(
+                            expanding(Map.of("paxoskv.data", value)).build(), "paxoskv.data"));
+        }
+    }
+
+    @Test
+    void theRetentionNeedsAUnit() {
+        rejects("write 8h for hours, as in etcd, or 8s for seconds", "COMPACTION_RETENTION=8");
+        assertThat(config("COMPACTION_RETENTION=8s").retention()).hasSeconds(8);
+    }
+
+    @Test
+    void oneStartNamesAllMistakes() {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> config("DATA=", "TLS_CLIENT_CERT_AUHT=true", "COMPACTION_RETENTION=8"))
+                .withMessageContainingAll("paxoskv.data", "AUHT", "paxoskv.compaction.retention");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TLS_MODE=required, tls.cert-file",
+        "TLS_PROTECT_ADMINISTRATION=true, tls.cert-file",
+        "PEER_TLS_ENABLED=true, peer-tls.cert-file",
+        "LOGIN_ALGORITHM=ES256, login.private-key-file",
+        "OIDC_CLIENT_ID=kv, oidc.issuer-url",
+        "SERVICE_ACCOUNT_AUDIENCE=kv, service-account.issuer"
+    })
+    void rejectsAProtectionWithoutTheSettingThatItNeeds(String variable, String missing) {
+        rejects("has no effect without paxoskv." + missing, variable);
+    }
+
+    @Test
+    void settingsThatAskForNoProtectionNeedNoCertificate() {
+        assertThat(config("TLS_MODE=optional", "TLS_PROTECT_ADMINISTRATION=false", "PEER_TLS_ENABLED=false")
+                        .tls())
+                .isEmpty();
+        assertThat(config("SERVICE_ACCOUNT_ISSUER=https://a", "SERVICE_ACCOUNT_AUDIENCE=kv")
+                        .issuers())
+                .hasSize(1);
     }
 
     @Test
@@ -117,8 +183,11 @@ class SettingSourcesTest {
 
     @Test
     void anEmptySettingIsNotSilent() {
-        config("TLS_CA_FILE=");
-        assertThat(warnings).containsExactly("paxoskv.tls.ca-file is empty, and is ignored");
+        config("MEMBER_ZONE=");
+        assertThat(warnings).containsExactly("paxoskv.member-zone is empty, and is ignored");
+        for (String name : List.of("TLS_CA_FILE", "LOGIN_ROOT_PASSWORD_FILE", "AUDIT_FILE", "LISTEN", "NAME")) {
+            rejects("is empty; give it a value", name + "=");
+        }
         rejects("paxoskv.request-timeout is empty; give it a value", "REQUEST_TIMEOUT=");
         rejects("paxoskv.alpha is empty; give it a value", "ALPHA=");
     }
@@ -154,18 +223,14 @@ class SettingSourcesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void aPropertiesFileWithAByteOrderMarkIsAFlaw(String encoding) throws IOException {
+    void rejectsAPropertiesFileWithAByteOrderMark(String encoding) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("application.properties"), MARK + "paxoskv.name=a\r\n", Charset.forName(encoding));
         SmallRyeConfigBuilder sources = new SmallRyeConfigBuilder()
                 .withSources(new PropertiesConfigSource(file.toUri().toURL()));
-        NodeConfig config = NodeConfig.read(sources, Map.of(), warnings::add);
-        assertThat(config.name()).isEqualTo("n1");
-        assertThat(config.flaws().problems())
-                .isEqualTo(warnings)
-                .singleElement()
-                .asString()
-                .startsWith("paxoskv.name in " + file + " is ignored: save the file as UTF-8");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> NodeConfig.read(sources, Map.of(), warnings::add))
+                .withMessageStartingWith("cannot read paxoskv.name in " + file + ": save the file as UTF-8");
     }
 
     @ParameterizedTest
@@ -193,6 +258,16 @@ class SettingSourcesTest {
     void namesTheCauseOfAnInvalidClusterFile(String line, String cause) throws IOException {
         Path file = Files.writeString(directory.resolve("cluster.json"), "[\n" + line, StandardCharsets.ISO_8859_1);
         rejects(cause, "CLUSTER_FILE=" + file, "INDEX=0");
+    }
+
+    private static SmallRyeConfigBuilder expanding(Map<String, String> properties) {
+        return new SmallRyeConfigBuilder()
+                .addDefaultInterceptors()
+                .withSources(new PropertiesConfigSource(properties, "test", 100));
+    }
+
+    private NodeConfig expanded(Map<String, String> properties) {
+        return NodeConfig.read(expanding(properties), Map.of(), warnings::add);
     }
 
     private NodeConfig config(String... variables) {

@@ -1,10 +1,12 @@
 package dev.paxoskv.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class VariablesTest {
     private static List<String> check(Map<String, String> environment) {
         List<String> warnings = new ArrayList<>();
-        Variables.check(environment, _ -> false, new Flaws.Collector(warnings::add));
+        Variables.checkInherited(environment, warnings::add);
         return warnings;
     }
 
@@ -26,18 +28,46 @@ class VariablesTest {
         DATA_DIR,             DATA
         JOIN,                 CLUSTER_MODE=join
         SEEDS,                CLUSTER_SEEDS
-        CLUSTER,              CLUSTER_FILE
         TLS_CERT,             TLS_CERT_FILE
         CLIENT_CERT_AUTH,     TLS_CLIENT_CERT_AUTH
-        JAVA_OPT,             JAVA_OPTS
+        TLS_CLIENT_CERT_AUHT, TLS_CLIENT_CERT_AUTH
         """)
-    void aNearMissSuggestsTheName(String typed, String intended) {
-        assertThat(check(Map.of("PAXOSKV_" + typed, "secret")))
-                .singleElement()
-                .asString()
-                .startsWith("PAXOSKV_" + typed + " is not a setting, and is ignored; did you mean PAXOSKV_" + intended
-                        + "?")
-                .doesNotContain("secret");
+    void aNearMissStopsTheNodeAndSuggestsTheName(String typed, String intended) {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> check(Map.of("PAXOSKV_" + typed, "secret")))
+                .withMessageStartingWith("PAXOSKV_" + typed + " is not a setting; did you mean PAXOSKV_" + intended + "?")
+                .withMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLS", "TLS_ENABLED", "AUTH_ENABLED", "LOGIN_PASSWORD", "AUDIT_LOG", "DATA_PATH"})
+    void aNameThatAsksForAProtectionStopsTheNodeUnlessItIsOff(String name) {
+        assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(Map.of("PAXOSKV_" + name, "true")));
+        assertThat(check(Map.of("PAXOSKV_" + name, "false"))).hasSize(1);
+    }
+
+    @Test
+    void aNearMissOfTheDirectoryPassesOnlyIfTheSettingHasItsValue() {
+        assertThat(check(Map.of("PAXOSKV_DATA_DIR", "/volume", "PAXOSKV_DATA", "/volume")))
+                .hasSize(1);
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> check(Map.of("PAXOSKV_DATA_DIR", "/volume", "PAXOSKV_DATA", "/image")))
+                .withMessageContaining("first move its data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLUSTER, CLUSTER_FILE", "JAVA_OPT, JAVA_OPTS", "MEMBER_PORT, MEMBER_HOST"})
+    void aHarmlessNearMissGetsAWarning(String typed, String intended) {
+        assertThat(check(Map.of("PAXOSKV_" + typed, "1")))
+                .containsExactly(
+                        "PAXOSKV_" + typed + " is not a setting, and is ignored; did you mean PAXOSKV_" + intended + "?");
+    }
+
+    @Test
+    void aByteOrderMarkBeforeAVariableStopsTheNode() {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> check(Map.of(Character.toString(0xFEFF) + "PAXOSKV_AUDIT_FILE", "a")))
+                .withMessageContaining("byte order mark");
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class ReleasedInputIT {
     private static final String TLS =
-            "TLS_CERT_FILE=@/node.pem TLS_KEY_FILE=@/key.pem TLS_CA_FILE=@/cut-ca.pem TLS_MODE=";
+            "TLS_CERT_FILE=@/node.pem TLS_KEY_FILE=@/key.pem TLS_CA_FILE=@/ca.pem TLS_MODE=";
 
     private final NodePorts ports = NodePorts.free(1).getFirst();
     private final String endpoint = ports.host() + ":" + ports.http();
@@ -29,13 +29,9 @@ class ReleasedInputIT {
     Path files;
 
     @Test
-    void flawsStopOnlyAFounderAndLoginsKeepTheirMeaning() throws IOException {
+    void mistakesStopEveryStartAndLoginsKeepTheirMeaning() throws IOException {
         AcceptedInput.writeFiles(files);
-        String flaws = "SEEDS=a COMPACTION_RETENTION=600 ";
-        try (NodeProcess founder = node(flaws)) {
-            assertThat(founder.awaitEnd(TestCluster.PATIENCE)).isEqualTo(1);
-            assertThat(founder.output()).contains("cannot found a new cluster with these settings: PAXOSKV_SEEDS");
-        }
+        rejectsMistakes();
         try (NodeProcess founder = node("DATA_DIR=@/data REQUEST_TIMEOUT=10")) {
             awaitReady(founder, "http://");
             for (String user : List.of("root", "ann", "ann:team")) {
@@ -45,14 +41,20 @@ class ReleasedInputIT {
             administer("auth enable");
             logIn("plain");
         }
+        rejectsMistakes();
         for (String mode : List.of("required", "optional")) {
-            try (NodeProcess member = node(flaws + TLS + mode)) {
+            try (NodeProcess member = node(TLS + mode)) {
                 awaitReady(member, "https://");
                 logIn(mode);
-                assertThat(member.output())
-                        .contains("PAXOSKV_SEEDS is not a setting", "is incomplete")
-                        .doesNotContain("Exception");
+                assertThat(member.output()).doesNotContain("Exception");
             }
+        }
+    }
+
+    private void rejectsMistakes() {
+        try (NodeProcess node = node("SEEDS=a COMPACTION_RETENTION=600")) {
+            assertThat(node.awaitEnd(TestCluster.PATIENCE)).isEqualTo(2);
+            assertThat(node.output()).contains("PAXOSKV_SEEDS is not a setting", "compaction.retention has no unit");
         }
     }
 
@@ -93,7 +95,7 @@ class ReleasedInputIT {
     private void awaitReady(NodeProcess node, String scheme) {
         Await.until(node::output, TestCluster.PATIENCE, () -> {
             assertThat(node.isAlive()).as(node.output()).isTrue();
-            return run(scheme, "keys --user root:secret --cacert '" + files.resolve("cut-ca.pem") + "'")
+            return run(scheme, "keys --user root:secret --cacert '" + files.resolve("ca.pem") + "'")
                             .exitCode()
                     == 0;
         });

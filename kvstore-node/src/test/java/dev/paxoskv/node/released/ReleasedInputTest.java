@@ -2,11 +2,13 @@ package dev.paxoskv.node.released;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.CommandLines;
+import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -32,20 +34,24 @@ class ReleasedInputTest {
     @ParameterizedTest
     @MethodSource("settings")
     void readsSettings(
-            String variables, String property, String value, String warning, String founding, @TempDir Path files)
+            String variables, String property, String value, String message, String start, @TempDir Path files)
             throws IOException {
         AcceptedInput.writeFiles(files);
         Map<String, String> environment = AcceptedInput.variables(variables, files);
         List<String> warnings = new ArrayList<>();
 
-        NodeConfig config = NodeConfig.read(
-                new SmallRyeConfigBuilder().withSources(new EnvConfigSource(environment, 300)),
-                environment,
-                warnings::add);
+        SmallRyeConfigBuilder sources = new SmallRyeConfigBuilder().withSources(new EnvConfigSource(environment, 300));
 
-        assertThat(config).extracting(property).hasToString(value);
-        assertWarns(String.join("\n", warnings), warning);
-        assertThat(config.flaws().problems().isEmpty() ? "founds" : "stops").isEqualTo(founding);
+        if (start.equals("stops")) {
+            assertThatExceptionOfType(ConfigException.class)
+                    .isThrownBy(() -> NodeConfig.read(sources, environment, warnings::add))
+                    .withMessageContaining(message);
+        } else {
+            assertThat(NodeConfig.read(sources, environment, warnings::add))
+                    .extracting(property)
+                    .hasToString(value);
+            assertWarns(String.join("\n", warnings), message);
+        }
     }
 
     static Stream<Object[]> imports() throws IOException {

@@ -142,8 +142,7 @@ class PeerCertificatesTest {
     }
 
     @Test
-    void anUnreadableSecondCertificateIsAnErrorOnlyIfTheFirstCannotReplaceIt()
-            throws IOException, InterruptedException {
+    void anUnusableSecondCertificateIsNeverReplacedByTheFirst() throws IOException {
         TestAuthority cluster = new TestAuthority(directory, "cluster");
         Issued withoutHost = cluster.user("caller");
         for (Issued unusable : List.of(
@@ -151,16 +150,15 @@ class PeerCertificatesTest {
                 cluster.issue("caller", Extension.LOOPBACK, Extension.ONLY_SERVER),
                 new TestAuthority(directory, "foreign").node())) {
             Translated flags = withClientCertificate(cluster, Extension.SERVER_AND_CLIENT, unusable);
-            assertThat(connectTwo(flags)).isEqualTo(TestAuthority.END);
-            assertThat(flags.warnings()).anyMatch(warning -> warning.contains("cannot use the client certificate"));
+            assertThatThrownBy(flags::config).hasMessageContainingAll("cannot use the client certificate", "or remove");
         }
         assertThat(withClientCertificate(cluster, Extension.ONLY_SERVER, withoutHost)
                         .config()
                         .peerTls())
                 .hasValueSatisfying(options -> assertThat(options.outgoing()).isPresent());
         Files.delete(withoutHost.key());
-        assertThat(connectTwo(withClientCertificate(cluster, Extension.SERVER_AND_CLIENT, withoutHost)))
-                .isEqualTo(TestAuthority.END);
+        assertThatThrownBy(withClientCertificate(cluster, Extension.SERVER_AND_CLIENT, withoutHost)::config)
+                .hasMessageContaining("does not exist");
         assertThatThrownBy(withClientCertificate(cluster, Extension.ONLY_SERVER, withoutHost)::config)
                 .hasMessageContaining("does not exist");
     }

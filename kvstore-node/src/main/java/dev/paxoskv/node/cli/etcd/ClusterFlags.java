@@ -84,9 +84,6 @@ final class ClusterFlags {
             throw new ConfigException("invalid --initial-cluster-state \"" + state + "\": expected new or existing");
         } else if (members.containsKey("")) {
             throw new ConfigException("each member of a new cluster needs a name: write NAME=URL in --initial-cluster");
-        } else if (members.size() <= 1 && !Hosts.isLoopback(Hosts.of(local(own)))) {
-            // the first node of kubeadm keeps this list, and must not found a second cluster after the loss of its disk
-            settings.setDefault("cluster.founding-delay", "3s");
         }
     }
 

@@ -107,7 +107,7 @@ final class ConfigFile {
                         source + " is obsolete, and protects nothing; write trusted-ca-file, or remove it");
             }
             warnings.accept("the obsolete key " + source + " is ignored");
-        } else if (!section.isEmpty() || mayBeForSecurity(key, value)) {
+        } else if (!section.isEmpty() || mayBeForSecurity(key, value) || FlagTable.resemblesEssential(key)) {
             throw new ConfigException("unknown key " + source + "; check its spelling and indentation");
         } else {
             warnings.accept("the unknown key " + source + " is ignored" + FlagTable.suggestion(key));

@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.node.NetworkWait;
 import dev.paxoskv.node.cli.node.NodeCommand;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.config.SettingSources;
 import dev.paxoskv.node.storage.EtcdDirectory;
 import io.smallrye.config.SmallRyeConfig;
 import java.net.InetAddress;
@@ -88,11 +89,12 @@ public final class EtcdCommand implements Callable<Integer> {
 
     private int run(FlagValues flags, boolean onlyPrints) {
         SmallRyeConfig ordinary = NodeCommand.sources().build();
-        Function<String, Optional<String>> others = name -> ordinary.getOptionalValue(name, String.class);
+        Function<String, Optional<String>> others = name -> SettingSources.valueOf(ordinary, name);
         if (!onlyPrints) {
             awaitOwnHosts(flags, others, EtcdCommand::resolve, NetworkWait.ofProcess());
         }
         Map<String, String> settings = Translation.of(flags, others, EtcdCommand::resolve, this::warn);
+        settings.replaceAll((_, value) -> SettingSources.literal(value));
         if (onlyPrints) {
             settings.forEach((name, value) -> console.out()
                     .println(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n")));

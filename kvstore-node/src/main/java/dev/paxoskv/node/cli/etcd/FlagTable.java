@@ -103,7 +103,6 @@ final class FlagTable {
             row(IGNORED, "max-concurrent-streams", "a node adapts the limit of each connection to its load"),
             row(IGNORED, "socket-reuse-address=false", "a node can always listen again right after a restart"),
             row(IGNORED, "socket-reuse-port=false", "a node shares its ports with no other process"),
-            row(IGNORED, "enable-grpc-gateway=true", "the gateway is always on, with the permissions of gRPC"),
             row(
                     IGNORED,
                     "logger log-format log-outputs enable-log-rotation=false log-rotation-config-json",
@@ -178,7 +177,11 @@ final class FlagTable {
             row(COPIED, "cipher-suites", "tls.cipher-suites"),
             row(COPIED, "tls-min-version", "tls.min-version"),
             row(COPIED, "tls-max-version", "tls.max-version"),
-            row(MAPPED, "host-whitelist=*", "sets `allowed-hosts`; default `*`"),
+            row(
+                    MAPPED,
+                    "host-whitelist=*",
+                    "sets `allowed-hosts`; the default `*` also sets `rest-allowed-hosts` to `localhost`"),
+            row(COPIED, "enable-grpc-gateway=true", "grpc-gateway"),
             // Not a flag of etcd. A release without the setting rejects the flag, but would ignore a variable and be
             // open.
             row(COPIED, "paxoskv-root-password-file", "login.root-password-file"),
@@ -211,6 +214,19 @@ final class FlagTable {
 
     static boolean isForSecurity(Flag flag) {
         return SECURITY.stream().anyMatch(row -> row.flags().contains(flag));
+    }
+
+    /** Whether a flag says where the data is, or how much history it keeps. */
+    static boolean isForData(Flag flag) {
+        return flag.name().matches("data-dir|auto-compaction-.*");
+    }
+
+    /** Whether an unknown name is a misspelled flag whose default must not take its place. */
+    static boolean resemblesEssential(String name) {
+        return Spelling.closest(name.replace('_', '-'), BY_NAME.keySet())
+                .flatMap(FlagTable::find)
+                .filter(flag -> isForSecurity(flag) || isForData(flag))
+                .isPresent();
     }
 
     /** Returns the end of a message about an unknown name; empty if no flag is similar. */

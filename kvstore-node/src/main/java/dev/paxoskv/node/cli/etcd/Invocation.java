@@ -56,6 +56,9 @@ final class Invocation {
         } else {
             flags.set(flag, rest.removeFirst(), "--" + name);
         }
+        if (name.equals("data-dir") && flags.text(name).isBlank()) {
+            throw new ConfigException("--data-dir is empty; name a directory, or omit the flag");
+        }
     }
 
     /** Whether this flag was given, which prints something instead of running a node. */
@@ -79,7 +82,7 @@ final class Invocation {
         flags.active().stream()
                 .filter(flag ->
                         !flag.name().equals(FILE) && !flags.text(flag.name()).equals(inFile.text(flag.name())))
-                .forEach(flag -> reportReplaced(flag, file, warnings));
+                .forEach(flag -> reportReplaced(flag, file, inFile, warnings));
         return inFile;
     }
 
@@ -96,9 +99,10 @@ final class Invocation {
         }
     }
 
-    private static void reportReplaced(Flag flag, String file, Consumer<String> warnings) {
+    private static void reportReplaced(Flag flag, String file, FlagValues inFile, Consumer<String> warnings) {
         String problem = file + " replaces all flags and variables, also --" + flag.name();
-        if (FlagTable.isForSecurity(flag)) {
+        boolean isLost = inFile.given(flag.name()).isEmpty();
+        if (FlagTable.isForSecurity(flag) || (FlagTable.isForData(flag) && isLost)) {
             throw new ConfigException(problem + "; move it into the file, or remove it");
         }
         warnings.accept(problem);

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.etcd;
 
+import dev.paxoskv.client.internal.input.Spelling;
 import dev.paxoskv.node.config.ConfigException;
 import java.util.List;
 import java.util.Map;
@@ -20,16 +21,25 @@ final class SecurityFlags {
 
     static void translate(FlagValues flags, Settings settings, Consumer<String> warnings) {
         settings.setDefault("insecure", true); // the scheme of each URL says whether plain text is wanted
-        settings.set("allowed-hosts", flags.given("host-whitelist"), "*");
+        hostNames(flags, settings);
         clients(flags, settings);
         peers(flags, settings);
-        peerClientCertificate(flags, settings, warnings);
+        peerClientCertificate(flags, settings);
         if (flags.isActive("self-signed-cert-validity")) {
             int years = Math.clamp(flags.number("self-signed-cert-validity"), 1, MOST_YEARS);
             settings.set("tls.self-signed-validity", years * DAYS_PER_YEAR + "d");
         }
         tokens(flags, settings, warnings);
         needless(flags, warnings);
+    }
+
+    /** etcd's clients may use any name by default. They do not use REST, which stays closed to rebound names. */
+    private static void hostNames(FlagValues flags, Settings settings) {
+        settings.set("allowed-hosts", flags.given("host-whitelist"), "*");
+        if (!flags.isActive("host-whitelist")) {
+            settings.setDefault(
+                    "rest-allowed-hosts", settings.ordinary("allowed-hosts").orElse("localhost"));
+        }
     }
 
     /** Without these flags, a node admits nobody whom etcd would refuse. */
@@ -99,12 +109,12 @@ final class SecurityFlags {
         }
     }
 
-    private static void peerClientCertificate(FlagValues flags, Settings settings, Consumer<String> warnings) {
-        if (flags.isActive("peer-client-cert-file") && flags.isActive("peer-client-key-file")) {
+    private static void peerClientCertificate(FlagValues flags, Settings settings) {
+        require(flags, "peer-client-key-file", "peer-client-cert-file");
+        require(flags, "peer-client-cert-file", "peer-client-key-file");
+        if (flags.isActive("peer-client-cert-file")) {
             settings.set("peer-tls.client-cert-file", flags.text("peer-client-cert-file"));
             settings.set("peer-tls.client-key-file", flags.text("peer-client-key-file"));
-        } else if (flags.isActive("peer-client-cert-file") || flags.isActive("peer-client-key-file")) {
-            warnings.accept("--peer-client-cert-file and --peer-client-key-file have no effect without each other");
         }
     }
 
@@ -126,6 +136,9 @@ final class SecurityFlags {
             String[] parts = option.split("=", 2);
             String setting = OF_JWT.get(parts[0]);
             if (parts.length < 2 || parts[1].isEmpty()) {
+                throw invalidToken(flags);
+            } else if (setting == null
+                    && OF_JWT.keySet().stream().anyMatch(known -> Spelling.distance(parts[0], known) <= 1)) {
                 throw invalidToken(flags);
             } else if (setting == null) {
                 warnings.accept("the unknown option " + parts[0] + " of --auth-token is ignored");

@@ -20,7 +20,7 @@ final class Settings {
 
     void set(String setting, Object value) {
         if (value.toString().contains("${")) {
-            // etcd takes this literally, but a setting is expanded, and vanishes if the variable is not set
+            // etcd takes this literally, but the shell or the unit was probably meant to expand it
             throw new ConfigException("the flag for the setting " + setting + " has an unexpanded variable in \""
                     + value + "\": write its value");
         }
@@ -29,9 +29,14 @@ final class Settings {
 
     /** Sets the value of a flag, or else that of the ordinary sources, or else etcd's default. Returns it. */
     String set(String setting, Optional<String> given, Object fallback) {
-        String value = given.or(() -> ordinary.apply(PREFIX + setting)).orElse(fallback.toString());
+        String value = given.or(() -> ordinary(setting)).orElse(fallback.toString());
         set(setting, value);
         return value;
+    }
+
+    /** Returns the value that a setting has in the ordinary sources. */
+    Optional<String> ordinary(String setting) {
+        return ordinary.apply(PREFIX + setting);
     }
 
     void setDefault(String setting, Object value) {

@@ -5,13 +5,11 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.StopRequest;
 import dev.paxoskv.node.config.ConfigException;
-import dev.paxoskv.node.config.Flaws;
 import dev.paxoskv.node.config.Variables;
 import dev.paxoskv.node.storage.EtcdDirectory;
 import dev.paxoskv.node.storage.StorageException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
@@ -81,7 +79,7 @@ public final class LocalCommand implements Callable<Integer> {
         if (cluster.isNew()) {
             rejectDataOfEtcd(directory);
         }
-        checkVariables(cluster);
+        checkVariables();
         LocalTls tls = cluster.tls(secure);
         if (!detach) {
             cluster.requireStopped();
@@ -108,13 +106,9 @@ public final class LocalCommand implements Callable<Integer> {
     }
 
     /** The nodes inherit the variables, but report only in their log files. */
-    private void checkVariables(LocalCluster cluster) {
-        Flaws.Collector flaws = new Flaws.Collector(warning -> console.err().println("warning: " + warning));
-        Variables.check(System.getenv(), Set.of("cluster-file", "index")::contains, flaws);
+    private void checkVariables() {
         try {
-            if (cluster.isNew()) {
-                flaws.found().requireNoneToFound();
-            }
+            Variables.checkInherited(System.getenv(), warning -> console.err().println("warning: " + warning));
         } catch (ConfigException misspelled) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(misspelled.getMessage()));
         }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.cli.common.StopRequest;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.config.SettingFiles;
+import dev.paxoskv.node.config.SettingSources;
 import dev.paxoskv.node.config.Topology;
 import dev.paxoskv.node.network.EpollLibrary;
 import dev.paxoskv.node.network.Listener;
@@ -245,6 +246,7 @@ public final class NodeCommand implements Callable<Integer> {
         System.setProperty("decompress-bodies.enabled", Boolean.toString(config.decompressesBodies()));
         rejectDataOfEtcd(config.dataDirectory(), config);
         check.accept(config);
+        requireProtection(config);
         EpollLibrary.load(config.dataDirectory());
         // in development mode the servers keep their ports across reloads, and Quarkus owns the terminal
         if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
@@ -318,7 +320,7 @@ public final class NodeCommand implements Callable<Integer> {
 
     private static void set(String name, @Nullable Object value) {
         if (value != null) {
-            System.setProperty("paxoskv." + name, value.toString());
+            System.setProperty("paxoskv." + name, SettingSources.literal(value.toString()));
         }
     }
 
@@ -334,6 +336,14 @@ public final class NodeCommand implements Callable<Integer> {
             return NodeConfig.read(sources(), System.getenv(), log::warning);
         } catch (ConfigException wrong) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private static void requireProtection(NodeConfig config) {
+        try {
+            config.requireProtection();
+        } catch (ConfigException open) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(open.getMessage()));
         }
     }
 

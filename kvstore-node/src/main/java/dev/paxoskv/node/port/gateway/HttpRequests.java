@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Routes each request that is not a gRPC call, with any version of HTTP.
  *
- * @param gateway serves {@code /v3/} and {@code /v3beta/}; null on a port for metrics
+ * @param gateway serves {@code /v3/} and {@code /v3beta/}; null if this port does not serve them
  * @param rest null if this port does not serve REST
  */
 record HttpRequests(
@@ -32,6 +32,8 @@ record HttpRequests(
                 && !request.method().equals(HttpMethod.OPTIONS);
         if (gateway != null && isCall) {
             call(gateway, request, path.substring(path.indexOf('/', 1) + 1), body, channel, answer);
+        } else if (isCall) {
+            answer.sendText(404, "404 page not found\n");
         } else if (rest != null && RestRelay.serves(path)) {
             rest.answer(request, body, channel, answer);
         } else if (request.method().equals(HttpMethod.POST)

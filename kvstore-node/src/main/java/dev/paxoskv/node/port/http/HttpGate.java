@@ -23,7 +23,7 @@ final class HttpGate {
 
     HttpGate(RequestLimits limits, Services services, Exchanges exchanges, KnownHosts hosts, NodeTls tls) {
         this.limits = limits;
-        origins = new CrossSiteGuard(hosts, exchanges);
+        origins = new CrossSiteGuard(hosts, services, exchanges);
         certificates = new CertificateGuard(tls, exchanges);
         logins = new LoginGuard(services, exchanges);
     }

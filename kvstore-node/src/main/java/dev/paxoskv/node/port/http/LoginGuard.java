@@ -132,7 +132,7 @@ final class LoginGuard {
         return exchange.request().uri().equals("/api/v1/admin/status") && logins.hasPublicStatus();
     }
 
-    private static boolean isPublic(Exchange exchange) {
+    static boolean isPublic(Exchange exchange) {
         String path = RequestTarget.pathOf(exchange.request().uri());
         return PUBLIC.contains(path)
                 || ConsoleFiles.owns(path)

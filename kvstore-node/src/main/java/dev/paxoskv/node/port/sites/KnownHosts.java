@@ -15,9 +15,10 @@ import java.util.stream.Collectors;
  *
  * @param names the configured names: a name, {@code *.} and a domain for all names in it, or {@code *} for any
  *     name
+ * @param restNames those that REST accepts from a client with neither TLS nor a login, in the same form
  * @param certified whether the node's certificate is valid for a name
  */
-public record KnownHosts(Set<String> names, Predicate<String> certified) {
+public record KnownHosts(Set<String> names, Set<String> restNames, Predicate<String> certified) {
 
     /** Top-level domains reserved for private networks, and the domain of services in a Kubernetes cluster. */
     private static final List<String> PRIVATE_DOMAINS =
@@ -26,6 +27,16 @@ public record KnownHosts(Set<String> names, Predicate<String> certified) {
     /** Creates the list from names in any case. */
     public KnownHosts {
         names = names.stream().map(Hosts::canonical).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Creates a list with the same names for all clients. */
+    public KnownHosts(Set<String> names, Predicate<String> certified) {
+        this(names, names, certified);
+    }
+
+    /** Returns the list of {@link #restNames}. */
+    public KnownHosts forRest() {
+        return new KnownHosts(restNames, certified);
     }
 
     /** Whether clients may use this node by the name in a {@code Host} header, which may have a port. */

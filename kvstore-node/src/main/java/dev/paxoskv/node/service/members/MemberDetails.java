@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public record MemberDetails(MemberId member, String name, String peerAddress, String httpAddress, String grpcAddress) {
 
-    private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.%]+]|[^\\s:/\\[\\]]{1,253}):[0-9]{1,5}");
+    private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.%]+]|[\\w.-]{1,253}):[0-9]{1,5}");
     private static final int MAX_PORT = 65_535;
 
     /**
@@ -41,7 +41,7 @@ public record MemberDetails(MemberId member, String name, String peerAddress, St
             throw new AdminException(
                     Kind.INVALID,
                     "'" + address + "' is not a valid address for " + what
-                            + ": expected host:port, such as node-4:3000");
+                            + ": expected host:port with a host name or an IP address, such as node-4:3000");
         }
     }
 

@@ -36,6 +36,10 @@ import io.etcd.jetcd.options.PutOption;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -107,12 +111,41 @@ class EtcdServerTest {
             port = free.getLocalPort();
         }
         prepared.prepare(new EtcdServer.Ports(
-                List.of(new Listener("127.0.0.1", port, Listener.Security.PLAIN)), List.of(), List.of(), false));
+                List.of(new Listener("127.0.0.1", port, Listener.Security.PLAIN)), List.of(), List.of(), false, true));
         prepared.startIfPrepared();
         try (EtcdConnection client = new EtcdConnection(port)) {
             assertThat(client.kv().put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
         } finally {
             prepared.stop(Duration.ofSeconds(5));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 200", "false, 404"})
+    void theGatewayCanBeTurnedOffWithoutGrpc(boolean hasGateway, int status) throws Exception {
+        EtcdServer server = etcd.server();
+        int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        server.prepare(new EtcdServer.Ports(
+                List.of(new Listener("127.0.0.1", port, Listener.Security.PLAIN)),
+                List.of(),
+                List.of(),
+                false,
+                hasGateway));
+        server.startIfPrepared();
+        HttpRequest range = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v3/kv/range"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .POST(HttpRequest.BodyPublishers.ofString("{\"key\": \"YQ==\"}"))
+                .build();
+        try (EtcdConnection client = new EtcdConnection(port);
+                HttpClient http = HttpClient.newHttpClient()) {
+            assertThat(client.kv().put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
+            assertThat(http.send(range, HttpResponse.BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(status);
+        } finally {
+            server.stop(Duration.ofSeconds(5));
         }
     }
 
@@ -124,7 +157,7 @@ class EtcdServerTest {
             port = free.getLocalPort();
         }
         server.prepare(new EtcdServer.Ports(
-                List.of(new Listener("127.0.0.1", port, Listener.Security.PLAIN)), List.of(), List.of(), true));
+                List.of(new Listener("127.0.0.1", port, Listener.Security.PLAIN)), List.of(), List.of(), true, true));
         server.startIfPrepared();
         try (EtcdConnection client = new EtcdConnection(port)) {
             etcd.store.state(NodeStatus.State.STARTING);

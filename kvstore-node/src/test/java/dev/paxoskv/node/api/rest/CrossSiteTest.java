@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.port.sites.KnownHosts;
+import dev.paxoskv.node.replica.NodeStatus;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +52,26 @@ class CrossSiteTest extends HttpTestBase {
             assertThat(answer.asString()).contains("\"unknown_host\"", "evil.example", "paxoskv.allowed-hosts");
         }
         assertThat(ask("GET /health", "Host: a b").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void aNameThatIsOnlyForEtcdsClientsGetsNoDataWithoutTlsOrALogin() {
+        String host = "Host: etcd.example.org:2379";
+        for (String route : List.of("GET /api/v1/kv/a", "GET /api/v1/snapshot", "GET /kvstore_next")) {
+            Response answer = ask(route, host);
+            assertThat(answer.statusCode()).as(route).isEqualTo(421);
+            assertThat(answer.asString()).contains("paxoskv.rest-allowed-hosts");
+        }
+        assertThat(ask("GET /version", host).statusCode()).isEqualTo(200);
+
+        store.state(NodeStatus.State.STARTING);
+        assertThat(ask("GET /api/v1/kv/a", host).statusCode()).isEqualTo(503);
+        store.state(NodeStatus.State.SERVING);
+
+        jsonRequest().body("{\"name\":\"root\"}").post("/api/v1/auth/users");
+        jsonRequest().put("/api/v1/auth/users/root/roles/root");
+        jsonRequest().post("/api/v1/auth/enable").then().statusCode(200);
+        assertThat(ask("GET /kvstore_next", host).statusCode()).isEqualTo(401);
     }
 
     @ParameterizedTest

@@ -132,7 +132,8 @@ public final class LocalStoreProfile implements QuarkusTestProfile {
         @Produces
         @Singleton
         KnownHosts hosts() {
-            return new KnownHosts(Set.of("kv.example.org"), "kv.example.net"::equals);
+            return new KnownHosts(
+                    Set.of("kv.example.org", "etcd.example.org"), Set.of("kv.example.org"), "kv.example.net"::equals);
         }
 
         /** For the HTTP API. */

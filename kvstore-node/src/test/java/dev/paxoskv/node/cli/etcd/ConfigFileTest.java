@@ -54,14 +54,17 @@ class ConfigFileTest {
     }
 
     @Test
-    void replacesFlagsAndVariablesExceptForSecurity() throws IOException {
-        String file = file("name: a\nhearbeat-interval: 200");
+    void replacesFlagsAndVariablesExceptForSecurityAndData() throws IOException {
+        String file = file("name: a\ndata-dir: a.etcd\nhearbeat-interval: 200");
         Translated result = Translated.of(file + " --name=b", Map.of("ETCD_NAME", "c", "ETCD_DATA_DIR", "d"));
         assertThat(result.settings()).containsEntry("paxoskv.data", "a.etcd");
         assertThat(result.warnings()).hasSize(3).anyMatch(line -> line.endsWith("did you mean heartbeat-interval?"));
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> Translated.of(file, Map.of("ETCD_CLIENT_CERT_AUTH", "true")))
                 .withMessageContaining("move it into the file");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> Translated.of(file("name: a") + " --data-dir=d"))
+                .withMessageContaining("also --data-dir; move it into the file");
     }
 
     @ParameterizedTest
@@ -75,6 +78,8 @@ class ConfigFileTest {
         client-transport-security: {trusted-ca: ca}       | unknown key trusted-ca
         client-transport-security: {ca-file: ca}          | write trusted-ca-file
         client-security: {trusted-ca-file: ca}            | unknown key client-security
+        data_dir: d                                       | unknown key data_dir
+        auto-compaction-retension: 8                      | check its spelling
         allowed-cn: a                                     | indentation
         discovery-config: {endpoints: [a]}                | not supported
         """)

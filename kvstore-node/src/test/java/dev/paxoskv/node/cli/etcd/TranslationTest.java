@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cli.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import dev.paxoskv.node.cli.node.NetworkWait;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.network.Listener;
+import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TlsOptions;
@@ -40,6 +42,8 @@ class TranslationTest {
         assertThat(config.isStrictReconfig()).isTrue();
         assertThat(config.preparesReservations()).isTrue();
         assertThat(config.storage().sharesDirectory()).isTrue();
+        assertThat(config.hasGateway()).isTrue();
+        assertThat(config.foundingDelay()).isZero();
         assertThat(plain.warnings()).isEmpty();
     }
 
@@ -65,15 +69,14 @@ class TranslationTest {
         --listen-peer-urls=http://localhost:0                           | peer-addr               | localhost:2380
         --listen-peer-urls=http://127.0.0.1:65000                       | peer-addr               | 127.0.0.1:65000
         --initial-cluster=default=http://0.0.0.0:2380                   | peer-addr               | 0.0.0.0:2380
-        --initial-cluster=default=http://[fd00::1]:2380                 | cluster.founding-delay  | 3s
-        --initial-advertise-peer-urls=http://[fd00::1]:2380             | cluster.founding-delay  | 3s
+        --enable-grpc-gateway=false                                     | grpc-gateway            | false
         --initial-cluster-state=existing                                | cluster.mode            | join
         --initial-cluster-state=existing --initial-cluster==http://b:1,default=http://a:1 | cluster.seeds | b:1
         """)
     void maps(String line, String setting, String value) {
         Translated result = Translated.of(line);
         assertThat(result.settings()).containsEntry("paxoskv." + setting, value);
-        assertThat(result.config().flaws().problems()).isEmpty();
+        assertThatCode(result::config).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -103,6 +106,9 @@ class TranslationTest {
         --auth-token=jwt,priv-key=k,sign-method=HS256  | for key pairs
         --auth-token=jwt,sign-method=RS256             | with a key
         --auth-token=jwt,priv-key=k,ttl                | invalid --auth-token
+        --auth-token=jwt,priv-key=k,tll=1m             | invalid --auth-token
+        --peer-client-key-file=k                       | needs --peer-client-cert-file
+        --data-dir=                                    | --data-dir is empty
         --discovery-endpoints=a:1 --discovery-user=a   | --initial-cluster
         """)
     void rejects(String line, String message) {
@@ -163,12 +169,38 @@ class TranslationTest {
     }
 
     @Test
-    void anOutdatedListOnlyPreventsANewCluster() {
-        NodeConfig config = Translated.of(
-                        "--name=a --initial-cluster=a=http://old:1 --initial-advertise-peer-urls=http://new:1")
+    void anOutdatedListNeverFoundsACluster(@TempDir Path data) throws IOException {
+        Translated moved = Translated.of("--data-dir=" + data
+                + " --name=a --initial-cluster=a=http://old:1 --initial-advertise-peer-urls=http://new:1");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(moved::config)
+                .withMessageContaining("lacks a=new:1");
+
+        Files.createFile(data.resolve("paxoskv.mv"));
+        FormationPlan plan = moved.config().formation();
+        assertThat(plan.own().peer()).isEqualTo("new:1");
+        assertThat(plan.mode()).isEqualTo(FormationPlan.Mode.JOIN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--initial-cluster=default=http://[fd00::1]:2380", "--initial-advertise-peer-urls=http://[fd00::1]:2380"})
+    void aSoleFounderWaitsForItsOldCluster(String line) {
+        assertThat(Translated.of(line).config().foundingDelay()).hasSeconds(3);
+    }
+
+    @Test
+    void theDefaultOfAnyHostNameIsNotForRest() {
+        NodeConfig usual = Translated.of("--advertise-client-urls=http://a.example:1,http://b.example:1")
                 .config();
-        assertThat(config.formation().own().peer()).isEqualTo("new:1");
-        assertThatExceptionOfType(ConfigException.class).isThrownBy(config.flaws()::requireNoneToFound);
+        assertThat(usual.hostNames()).contains("*");
+        assertThat(usual.restHostNames()).containsExactlyInAnyOrder("localhost", "a.example", "b.example");
+        assertThat(Translated.of("--host-whitelist=*").config().restHostNames()).doesNotContain("*");
+        assertThat(Translated.of("--host-whitelist=c.example").config().restHostNames())
+                .contains("c.example");
+        assertThat(Translated.of("", Map.of("paxoskv.allowed-hosts", "*"))
+                        .config()
+                        .restHostNames())
+                .contains("*");
     }
 
     @Test

@@ -82,12 +82,17 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return none(404, "path_not_found", "unknown path " + path + "; /q/openapi lists all paths");
     }
 
-    public static Problem unknownHost(String host) {
+    public static Problem unknownHost(String host, String setting) {
         return none(
                 421,
                 "unknown_host",
                 "unknown host name " + host
-                        + "; use the address of this node, or add the name to the setting paxoskv.allowed-hosts");
+                        + "; use the address of this node, or add the name to the setting paxoskv." + setting);
+    }
+
+    /** The answer depends on whether authentication is enabled, which a node knows only while it serves. */
+    public static Problem loginsUnknown() {
+        return none(503, "not_serving", "this node does not serve now; use another node, or try again later");
     }
 
     public static Problem crossSite() {

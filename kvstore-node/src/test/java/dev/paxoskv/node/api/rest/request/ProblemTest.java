@@ -109,7 +109,7 @@ class ProblemTest {
                                 Problem.preconditionFailed(""),
                                 Problem.crossSite(),
                                 Problem.wrongCluster(),
-                                Problem.unknownHost(""),
+                                Problem.unknownHost("", ""),
                                 Problem.methodNotAllowed("", ""),
                                 Problem.uriTooLong(""),
                                 Problem.bodyTooLarge(1),
