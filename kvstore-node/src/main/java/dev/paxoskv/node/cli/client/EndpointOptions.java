@@ -49,7 +49,8 @@ public final class EndpointOptions implements ClusterAccess {
     @Option(
             names = "--context",
             paramLabel = "CONTEXT",
-            description = "Use the settings of this context (default: $PAXOSKV_CONTEXT, else the current context).")
+            description = "Use the settings of this context, and its login even for other endpoints (default:"
+                    + " $PAXOSKV_CONTEXT, else the current context).")
     private @Nullable String context;
 
     @Option(
@@ -112,6 +113,24 @@ public final class EndpointOptions implements ClusterAccess {
         return settings;
     }
 
+    /** The login of a context goes only to its own endpoints, unless {@code --context} names it. */
+    private Settings loginSettings() {
+        Settings all = settings();
+        boolean applies = all.contextOfLogin() == null
+                || all.isSelected()
+                || !hasExplicitEndpoints()
+                || endpointsOfContext().containsAll(addresses());
+        return applies ? all : all.withoutLoginOfContext();
+    }
+
+    private boolean hasExplicitEndpoints() {
+        return !endpoints.isEmpty() || settings().isExplicit("endpoints");
+    }
+
+    private List<URI> endpointsOfContext() {
+        return Addresses.parseAll(settings().endpointsOfContextOr(DEFAULT_ENDPOINT), tls.isSet(settings()));
+    }
+
     public RestClient connect() {
         return new RestClient(this::http, addresses(), Addresses.OPTIONS);
     }
@@ -130,7 +149,7 @@ public final class EndpointOptions implements ClusterAccess {
     public Http http() {
         Duration silence = timeout();
         Http http = new Http(isSecure() ? tls.read(settings()).context().getSocketFactory() : null, silence);
-        http.setLogin(login.login(settings()));
+        http.setLogin(login.login(loginSettings()));
         http.setTlsRenewal(this::renewed);
         return http;
     }
@@ -150,17 +169,17 @@ public final class EndpointOptions implements ClusterAccess {
 
     /** Returns the source of the token, or null if the login has none. */
     public @Nullable Supplier<String> token() {
-        return login.token(settings());
+        return login.token(loginSettings());
     }
 
     /** Returns the user and the password, or fails if there is no user. */
     public UserPassword credentials() {
-        return login.credentials(settings());
+        return login.credentials(loginSettings());
     }
 
     @Override
     public @Nullable UserPassword askForLogin() {
-        return login.passwordLogin(settings());
+        return login.passwordLogin(loginSettings());
     }
 
     /** Calls a function for all nodes at the same time. Asks for a missing password before, and not for each node. */
@@ -207,12 +226,19 @@ public final class EndpointOptions implements ClusterAccess {
             String list = endpoints.isEmpty()
                     ? OwnMember.reachable(settings().endpointsOr(DEFAULT_ENDPOINT), System.getenv())
                     : String.join(",", endpoints);
-            boolean isExplicit = !endpoints.isEmpty() || settings().isExplicit("endpoints");
-            known = DefaultScheme.apply(
-                    list, isExplicit ? tls.isExplicit(settings()) : tls.isSet(settings()), tls, settings());
+            known = DefaultScheme.apply(list, wantsTls(), tls, settings());
             addresses = known;
         }
         return known;
+    }
+
+    /** A context that is named for other endpoints gives them its scheme, as it gives them its login. */
+    private boolean wantsTls() {
+        if (!hasExplicitEndpoints()) {
+            return tls.isSet(settings());
+        }
+        return tls.isExplicit(settings())
+                || (settings().isSelected() && endpointsOfContext().stream().allMatch(Endpoints::isSecure));
     }
 
     @Override

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * its option without the dashes, such as {@code endpoints}.
  */
 public final class Contexts {
-    private static final String CURRENT = "current";
+    static final String CURRENT = "current";
     private static final String PREFIX = "context.";
     private static final int MAX_CHARS = 4 << 20;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
@@ -112,7 +112,11 @@ public final class Contexts {
 
     /** Returns the current context for a connection, or null. Reports the name of each ignored line, and a message. */
     @Nullable String usableCurrent(BiConsumer<String, String> ignored) {
-        Properties all = read();
+        Properties all = read(key -> {
+            if (key.equals(CURRENT)) {
+                ignored.accept(key, setTwice(key));
+            }
+        });
         for (String key : all.stringPropertyNames()) {
             if (!key.equals(CURRENT) && !isOfContext(key)) {
                 ignored.accept(key, file + ": unknown setting " + key + "; expected current or context.NAME.SETTING");
@@ -123,7 +127,12 @@ public final class Contexts {
 
     /** Returns the settings of a context for a connection. Reports ignored lines likewise. */
     Map<String, String> usableSettings(String name, BiConsumer<String, String> ignored) {
-        read(key -> ignored.accept(key, file + ": " + key + " is set twice; remove the first line, which is ignored"));
+        read(key -> {
+            int dot = key.lastIndexOf('.');
+            if (isOfContext(key) && key.substring(PREFIX.length(), dot).equals(name)) {
+                ignored.accept(key.substring(dot + 1), setTwice(key));
+            }
+        });
         Map<String, String> settings = settings(name);
         for (String setting : settings.keySet()) {
             if (!Settings.NAMES.contains(setting)) {
@@ -135,6 +144,10 @@ public final class Contexts {
         }
         settings.values().removeIf(String::isEmpty);
         return settings;
+    }
+
+    private String setTwice(String key) {
+        return file + ": " + key + " is set twice; remove the first line, which is ignored";
     }
 
     static CommandFailure missing(String name, int exitCode) {

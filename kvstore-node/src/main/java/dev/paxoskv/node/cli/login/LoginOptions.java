@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.login;
 
+import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.http.Login;
 import dev.paxoskv.client.internal.http.SuppliedToken;
 import dev.paxoskv.client.internal.http.UserPassword;
@@ -9,6 +10,7 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.PasswordPrompt;
 import dev.paxoskv.node.cli.common.Settings;
 import dev.paxoskv.node.cli.common.TextInput;
+import java.net.HttpURLConnection;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,8 @@ public final class LoginOptions {
     private @Nullable Console console;
     /** A password is asked for or read only once. */
     private @Nullable UserPassword known;
+    /** The context that has supplied a part of it. A command of a shell may use another one, or other endpoints. */
+    private @Nullable String contextOfKnown;
 
     private String lastToken = "";
 
@@ -87,6 +91,7 @@ public final class LoginOptions {
         tokenReader = tokenFile == null ? null : shell;
         if (password == null && passwordFile == null) {
             known = shell.known;
+            contextOfKnown = shell.contextOfKnown;
         }
     }
 
@@ -97,7 +102,17 @@ public final class LoginOptions {
             return new SuppliedToken(source);
         }
         UserPassword credentials = passwordLogin(settings);
-        return credentials == null ? Login.NONE : credentials.login(settings::warn);
+        return credentials == null ? anonymous(settings) : credentials.login(settings::warn);
+    }
+
+    private static Login anonymous(Settings settings) {
+        return (sender, request) -> {
+            HttpReply reply = sender.send(request);
+            if (reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+                settings.explainMissingLogin();
+            }
+            return reply;
+        };
     }
 
     /** Returns the source of the current token, or null if the login has none. */
@@ -161,10 +176,17 @@ public final class LoginOptions {
 
     /** Returns the user and the password, and asks for a missing password. */
     public UserPassword credentials(Settings settings) {
-        if (known == null) {
+        if (known == null || (contextOfKnown != null && !contextOfKnown.equals(settings.contextOfLogin()))) {
+            contextOfKnown = usesContext(settings) ? settings.contextOfLogin() : null;
             known = read(settings);
         }
         return known;
+    }
+
+    private boolean usesContext(Settings settings) {
+        boolean hasPassword = password != null || passwordFile != null || (user != null && user.contains(":"));
+        return (user == null && settings.isFromContext("user"))
+                || (!hasPassword && (settings.isFromContext("password") || settings.isFromContext("password-file")));
     }
 
     /** As in etcdctl, a colon ends the name only if no password is given beside it. */

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsTest {
     private static final Map<String, String> ENVIRONMENT =
@@ -55,30 +57,59 @@ class SettingsTest {
         assertThat(read("prod", ENVIRONMENT).get("endpoints")).isEqualTo("http://prod:1");
     }
 
-    @Test
-    void aMisspelledVariableGetsAWarning() {
-        Settings settings = read(
-                null,
-                Map.of("PAXOSKV_ENDPOINT", "a:1", "PAXOSKV_CERT", "me.pem", "PAXOSKV_PORT", "tcp://10.0.0.1:4000"));
+    @ParameterizedTest
+    @CsvSource({
+        "PAXOSKV_ENDPOINT, a:1",
+        "paxoskv_endpoints, a:1",
+        "PAXOSKV_CONTEX, prod",
+        "PAXOSKV_ENDPOINTS, ''",
+        "PAXOSKV_CONTEXT, ' '"
+    })
+    void anUnusableVariableStopsACommandUnlessAnOptionSelectsTheCluster(String variable, String value) {
+        Map<String, String> environment = Map.of(variable, value);
 
-        assertThat(settings.endpointsOr("usual")).isEqualTo("http://test:1");
-        assertThat(warnings).containsExactly("unknown variable PAXOSKV_ENDPOINT; did you mean PAXOSKV_ENDPOINTS?");
-        assertThat(settings.get("cacert")).isNull();
-        assertThat(read(null, Map.of("PAXOSKV_ENDPOINT", "a:1", "PAXOSKV_ENDPOINTS", "b:1"))
-                        .get("endpoints"))
+        assertThatThrownBy(() -> read(null, environment).endpointsOr("usual"))
+                .isInstanceOfSatisfying(
+                        CommandFailure.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE))
+                .hasMessageContaining(variable);
+        assertThat(read("prod", environment).endpointsOr("usual")).isEqualTo("http://prod:1");
+
+        contexts.delete("test");
+        assertThatThrownBy(() -> read(null, environment).endpointsOr("usual")).hasMessageContaining(variable);
+    }
+
+    @Test
+    void aMisspelledVariableMustNotContradictTheRightOne() {
+        assertThatThrownBy(() -> read(null, Map.of("PAXOSKV_ENDPOINT", "a:1", "PAXOSKV_ENDPOINTS", "b:1"))
+                        .endpointsOr("usual"))
+                .hasMessageStartingWith("unknown variable PAXOSKV_ENDPOINT; did you mean PAXOSKV_ENDPOINTS?");
+        assertThat(read(null, Map.of("PAXOSKV_ENDPOINT", "b:1", "PAXOSKV_ENDPOINTS", "b:1"))
+                        .endpointsOr("usual"))
                 .isEqualTo("b:1");
     }
 
     @Test
-    void onlyATypingErrorThatLeadsToTheDefaultEndpointStopsACommand() {
-        contexts.delete("test");
-        for (String variable : List.of("PAXOSKV_ENDPOINT", "PAXOSKV_CONTXT")) {
-            assertThatThrownBy(() -> read(null, Map.of(variable, "a")).endpointsOr("usual"))
-                    .hasMessageStartingWith("unknown variable " + variable);
-        }
-        Settings settings = read(null, Map.of("PAXOSKV_USERS", "a"));
+    void aVariableThatCannotSelectTheClusterStopsNoCommand() {
+        Settings settings = read(null, Map.of("PAXOSKV_USERS", "a", "PAXOSKV_PORT", "tcp://10.0.0.1:4000"));
+
         assertThat(settings.get("user")).isNull();
-        assertThat(settings.endpointsOr("usual")).isEqualTo("usual");
+        assertThat(settings.endpointsOr("usual")).isEqualTo("http://test:1");
+        assertThat(warnings).containsExactly("unknown variable PAXOSKV_USERS; did you mean PAXOSKV_USER?");
+        assertThat(read(null, Map.of("PAXOSKV_CONTEXT", "", "PAXOSKV_ENDPOINTS", "b:1"))
+                        .endpointsOr("usual"))
+                .isEqualTo("b:1");
+    }
+
+    @Test
+    void findsWhatMayHaveBeenMeantToTurnTlsOn() throws IOException {
+        assertThat(read(null, Map.of("PAXOSKV_CA_CERT", "ca.pem")).flawOfCertificates())
+                .hasValue("unknown variable PAXOSKV_CA_CERT; did you mean PAXOSKV_CACERT?");
+        assertThat(read(null, Map.of("PAXOSKV_CERT", "")).flawOfCertificates()).hasValue("PAXOSKV_CERT is empty");
+        assertThat(read(null, Map.of("PAXOSKV_TLS_CERT_FILE", "node.pem")).flawOfCertificates())
+                .isEmpty();
+        assertThat(edited("current=a\ncontext.a.ca-cert=ca.pem\n", UTF_8).flawOfCertificates())
+                .isPresent();
     }
 
     @Test
@@ -118,6 +149,9 @@ class SettingsTest {
                 .hasMessageContaining("unknown setting context.a.endpoint; expected one of endpoints");
         assertThatThrownBy(() -> edited("curent=a\ncontext.a.user=b\n", UTF_8).endpointsOr("usual"))
                 .hasMessageContaining("unknown setting curent");
+        assertThatThrownBy(() -> edited("current=a\ncontext.a.endpoints=b:1\ncontext.a.endpoints=c:1\n", UTF_8)
+                        .endpointsOr("usual"))
+                .hasMessageContaining("context.a.endpoints is set twice");
     }
 
     @Test
