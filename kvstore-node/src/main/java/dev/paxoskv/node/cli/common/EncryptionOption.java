@@ -6,6 +6,7 @@ import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -13,6 +14,8 @@ import picocli.CommandLine.Option;
 /** The option of all commands that write or read snapshots and archives. */
 public final class EncryptionOption {
     private static final String VARIABLE = "PAXOSKV_ENCRYPTION_KEY_FILE";
+    /** Kubernetes sets these for a Service with a name such as {@code paxoskv-encrypted}. */
+    private static final String OF_SERVICE = ".*_(SERVICE_HOST|PORT(_.*)?)";
 
     @Option(
             names = "--encryption-key-file",
@@ -38,27 +41,28 @@ public final class EncryptionOption {
         return keys;
     }
 
-    /** The same for a command that writes. It warns if a variable was probably meant to turn encryption on. */
-    public KeyRing keysToWrite(Console console) {
+    /** The same for a command that writes. It fails if an unusable variable may have been meant to turn encryption on. */
+    public KeyRing keysToWrite() {
         if (keys().isEmpty()) {
-            if (System.getenv(VARIABLE) != null) {
-                console.err()
-                        .println("warning: writing without encryption: " + VARIABLE
-                                + " is empty; name a key file in it, or unset it");
-            }
-            similarVariables(System.getenv().keySet())
-                    .forEach(name -> console.err()
-                            .println("warning: writing without encryption: unknown variable " + name + "; did you mean "
-                                    + VARIABLE + "?"));
+            requireNoRequest(System.getenv().keySet());
         }
         return keys();
     }
 
-    static List<String> similarVariables(Set<String> names) {
-        return names.stream()
-                .filter(name -> !name.equals(VARIABLE))
-                .filter(name -> name.startsWith("PAXOSKV_ENCRYPT")
-                        || Spelling.closest(name, List.of(VARIABLE)).isPresent())
-                .toList();
+    static void requireNoRequest(Set<String> variables) {
+        for (String name : variables) {
+            if (resemblesVariable(name.toUpperCase(Locale.ROOT))) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        (name.equals(VARIABLE) ? VARIABLE + " is empty" : "unknown variable " + name)
+                                + "; name a key file in " + VARIABLE + ", or unset " + name
+                                + " to write without encryption");
+            }
+        }
+    }
+
+    private static boolean resemblesVariable(String name) {
+        return (name.startsWith("PAXOSKV_ENCRYPT") && !name.matches(OF_SERVICE))
+                || Spelling.closest(name, List.of(VARIABLE)).isPresent();
     }
 }

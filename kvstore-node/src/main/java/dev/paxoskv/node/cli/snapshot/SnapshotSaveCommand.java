@@ -113,7 +113,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
     }
 
     private SnapshotFile.Verified save(SnapshotLocation target) throws IOException {
-        try (SnapshotOutput out = target.write(parents, encryption.keysToWrite(console))) {
+        try (SnapshotOutput out = target.write(parents, encryption.keysToWrite())) {
             Supplier<SnapshotSink> progress = () -> new SnapshotProgress(console, SnapshotSink.NONE);
             SnapshotFile.Verified saved =
                     new SnapshotDownload(endpoints, out, console.err()::println, progress, rescue).run();

@@ -12,6 +12,7 @@ import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.CommandLineProcess;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
+import dev.paxoskv.node.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,16 +108,21 @@ class EncryptedCommandsTest {
     }
 
     @Test
-    void anEmptyVariableGetsAWarningAndAPlainSnapshot() throws IOException {
+    void aSnapshotIsPlainOnlyWithoutTheVariable() throws IOException {
         try (FakeNode node = servingASnapshot()) {
             ProcessBuilder save =
                     CommandLineProcess.of("snapshot", "save", directory + "/b", "--endpoints", node.url());
             save.environment().put("PAXOSKV_ENCRYPTION_KEY_FILE", "");
 
+            CommandLineRun refused = CommandLineRun.ofProcess(save, new byte[0]);
+
+            assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(ExitCode.USAGE);
+            assertThat(refused.errors()).contains("PAXOSKV_ENCRYPTION_KEY_FILE is empty");
+            assertThat(node.requests()).isEmpty();
+
+            save.environment().remove("PAXOSKV_ENCRYPTION_KEY_FILE");
             CommandLineRun run = CommandLineRun.ofProcess(save, new byte[0]);
 
-            assertThat(run.exitCode()).as(run.errors()).isZero();
-            assertThat(run.errors()).contains("warning", "PAXOSKV_ENCRYPTION_KEY_FILE is empty");
             assertThat(run.text()).contains("not encrypted");
         }
         assertThat(run("snapshot status @b -o json").text()).contains("\"encrypted\":false}");
