@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Runs the parsed command, after it has given standard input to the options of the connection. */
+/** Runs the parsed command, after it has checked its arguments and given standard input to the options of the connection. */
 record Execution(Console console) implements IExecutionStrategy {
     /** The labels of the arguments in which a dash means standard input. */
     private static final Set<String> READING = Set.of("FILE", "VALUE");
@@ -20,6 +20,12 @@ record Execution(Console console) implements IExecutionStrategy {
     public int execute(ParseResult parsed) {
         CommandLine command = parsed.asCommandLineList().getLast();
         ParseResult given = command.getParseResult();
+        if (hasTakenArgumentsOfProgram(given)) {
+            throw new ParameterException(
+                    command,
+                    "an option or '--' follows the name of the program; put the options of '" + command.getCommandName()
+                            + "' first, and the program with all its arguments after '--'");
+        }
         if (List.of(
                                 given.matchedOptionValue("--password-file", ""),
                                 given.matchedOptionValue("--token-file", ""),
@@ -33,6 +39,20 @@ record Execution(Console console) implements IExecutionStrategy {
         }
         EndpointOptions.of(command).ifPresent(options -> options.readFrom(console));
         return new CommandLine.RunLast().execute(parsed);
+    }
+
+    /** The parser finds options and {@code --} anywhere. This check precedes the help, which {@code du -h} would print. */
+    private static boolean hasTakenArgumentsOfProgram(ParseResult given) {
+        List<ArgSpec> fromProgram = given.matchedArgs().stream()
+                .dropWhile(argument -> !argument.paramLabel().equals("PROGRAM"))
+                .toList();
+        if (fromProgram.isEmpty()) {
+            return false;
+        }
+        List<String> program = fromProgram.getFirst().originalStringValues();
+        List<String> words = given.originalArgs();
+        return fromProgram.stream().anyMatch(ArgSpec::isOption)
+                || !words.subList(words.size() - program.size(), words.size()).equals(program);
     }
 
     private static boolean readsStandardInput(ArgSpec argument) {

@@ -80,11 +80,7 @@ final class Job {
                 left.forEach(ProcessHandle::destroy);
                 signaled.addAll(left);
             } else if (slow && !stopped && !awaitsBackground) { // it may have started a server
-                warnOnce(
-                        said,
-                        "the program has ended; without --wait-for-background, the lock is released in spite of the"
-                                + " running processes",
-                        left);
+                warnOnce(said, "the program has ended; releasing the lock in spite of the running processes", left);
                 return;
             } else if (deadline == null && slow) {
                 warnOnce(said, "holding the lock until these processes end:", left);

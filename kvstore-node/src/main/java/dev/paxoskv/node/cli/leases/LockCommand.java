@@ -29,16 +29,15 @@ import picocli.CommandLine.Spec;
                 lock. A lock name is a key prefix, so the command warns if an ordinary key below 'NAME/' blocks the \
                 lock.
 
-                With a program, the command exits with the program's exit code, and rejects -o. Put '--' before a \
-                program that has options, or 'lock' takes options such as --wait and --timeout as its own. The \
+                With a program, the command exits with the program's exit code, and rejects -o. If the program has \
+                options, it must follow '--', or the command exits with 2 and runs nothing. The \
                 program gets the key in PAXOSKV_LOCK_KEY, and a fencing token in PAXOSKV_LOCK_REVISION: a number \
                 that grows with each owner.
 
                 The lock covers the program and all processes that it starts:
 
-                - When the program exits, 'lock' waits up to 5 seconds for background processes. Then it lists them \
-                and releases the lock, so that a script can start a server. On Linux, it never waits for a daemon \
-                that has its own session ('setsid').
+                - When the program exits, 'lock' holds the lock until its background processes have ended, and lists \
+                them after 5 seconds. On Linux, it never waits for a daemon that has its own session ('setsid').
                 - When 'lock' is stopped, it sends SIGTERM to the program. The other processes get SIGTERM when the \
                 program has ended, or after 5 seconds, so that a script can clean up. The lock is held until all \
                 have ended.
@@ -80,8 +79,12 @@ public final class LockCommand extends ClientCommand {
 
     @Option(
             names = "--wait-for-background",
-            description = "After the program has exited, hold the lock for as long as its background processes run,"
-                    + " instead of at most 5 seconds.")
+            negatable = true,
+            defaultValue = "true",
+            fallbackValue = "true",
+            description = "After the program has exited, hold the lock for as long as its background processes run."
+                    + " This is the default. For a script that starts a server, --no-wait-for-background releases the"
+                    + " lock after at most 5 seconds.")
     private boolean awaitsBackground;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock.")
@@ -102,10 +105,8 @@ public final class LockCommand extends ClientCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (!program.isEmpty()
-                && hasOutputOption()) { // in 'lock NAME kubectl get pods -o json', the program would lose it
-            throw new CommandFailure(
-                    ExitCode.USAGE, "-o does not apply to a program; put a program with options after '--'");
+        if (!program.isEmpty() && hasOutputOption()) {
+            throw new CommandFailure(ExitCode.USAGE, "-o does not apply to a program; omit it");
         }
         try (HeldLease lease = HeldLease.grant(console, endpoints, ttl)) {
             LockWire.Acquired lock = lease.acquire(name, "", wait);

@@ -105,7 +105,7 @@ class JobTest {
     }
 
     @Test
-    void byDefaultAServerInTheBackgroundDoesNotKeepTheLock() throws Exception {
+    void withoutWaitingAServerInTheBackgroundDoesNotKeepTheLock() throws Exception {
         assertThat(start(WORKER + THEN_EXIT, false).await()).isEqualTo(7);
         assertThat(worker()).isPresent();
     }

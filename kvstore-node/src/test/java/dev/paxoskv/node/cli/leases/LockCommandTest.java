@@ -6,7 +6,11 @@ import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.cli.CommandLineProcess;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
+import dev.paxoskv.node.cli.PaxosKv;
+import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.ParseResult;
 
 @Timeout(300)
 @Tag("ci")
@@ -48,6 +54,47 @@ class LockCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(5);
         assertThat(node.requests()).contains("DELETE /api/v1/leases/1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "m true delete shop --context staging",
+                "m true sync --timeout 30 a b",
+                "m true --user true",
+                "m true checkout -- file",
+                "m true --wait 1 -- a",
+                "m true -h"
+            })
+    void takesNoArgumentFromItsProgram(String arguments) {
+        CommandLineRun run = CommandLineRun.of(("lock --endpoints " + node.url() + " " + arguments).split(" ", -1));
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.errors()).contains("after '--'");
+        assertThat(node.requests()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--wait 1m, a -9 b", "--, --timeout 30 -- a -h"})
+    void passesAllArgumentsToItsProgram(String options, String arguments) throws IOException {
+        grant(600);
+        node.answeringTo("DELETE /api/v1/leases/1", 200, REVOKED);
+        Path script = Files.writeString(files.resolve("script"), "echo \"$*\" >\"$0.ran\"");
+        String line = "lock --endpoints %s m %s sh %s %s".formatted(node.url(), options, script, arguments);
+
+        assertThat(CommandLineRun.of(line.split(" ", -1)).exitCode()).isZero();
+        assertThat(files.resolve("script.ran")).hasContent(arguments);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lock m, true", "lock m --wait-for-background, true", "lock m --no-wait-for-background, false"})
+    void holdsTheLockForBackgroundProcessesUnlessToldOtherwise(String line, boolean waits) {
+        Console unused = new Console(InputStream.nullInputStream(), System.out, System.err);
+        ParseResult lock =
+                PaxosKv.commandLine(unused).parseArgs(line.split(" ", -1)).subcommand();
+
+        assertThat(lock.commandSpec().findOption("--wait-for-background").<Boolean>getValue())
+                .isEqualTo(waits);
     }
 
     /** Otherwise the next owner of the lock would run at the same time. */
