@@ -1143,13 +1143,15 @@ _PREFIX = "PAXOSKV_"
 _VARIABLES = ("ENDPOINTS", "TIMEOUT", "CACERT", "CERT", "KEY", "USER", "PASSWORD", "TOKEN")
 
 
-def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
-    """Returns the arguments of `Client` that the variables set."""
+def _arguments_of(environment: Mapping[str, str], explicit: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns the arguments of `Client` that the variables set. Those of the program are `explicit`."""
     for name in environment:
         _reject_misspelling(name)
     given = {name: environment[_PREFIX + name] for name in _VARIABLES if _PREFIX + name in environment}
     if not given.get("ENDPOINTS", "unset").strip():
         raise ValueError("PAXOSKV_ENDPOINTS is empty; set it to the addresses of the nodes, or unset it")
+    if not explicit.keys() & {"endpoints", "url"}:
+        _reject_ignored(given, environment.get(_PREFIX + "CONTEXT", ""), "ssl_context" in explicit)
     # A line end stays behind if a variable is filled from a file. Spaces can be a part of a password.
     given = {name: value.rstrip("\r\n") if name == "PASSWORD" else value.strip() for name, value in given.items()}
     given = {name: value for name, value in given.items() if value}
@@ -1165,6 +1167,17 @@ def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
     if given.keys() & {"CACERT", "CERT", "KEY"}:
         arguments["ssl_context"] = _renewed_context(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
     return arguments
+
+
+def _reject_ignored(given: Mapping[str, str], context: str, has_tls: bool) -> None:
+    """Rejects a variable without an effect, if requests would then go to another cluster or lack TLS."""
+    if context and "ENDPOINTS" not in given:
+        raise ValueError("this client cannot use PAXOSKV_CONTEXT; set PAXOSKV_ENDPOINTS, or unset it")
+    files = {name: given[name].strip() for name in ("CACERT", "CERT") if name in given}
+    lacks_scheme = any("://" not in each for each in given.get("ENDPOINTS", "").replace(",", " ").split())
+    if files and not any(files.values()) and lacks_scheme and not has_tls:
+        advice = "name a file in it, unset it, or write https:// or http:// before each endpoint"
+        raise ValueError(f"{_PREFIX}{min(files)} is empty; {advice}")
 
 
 def _reject_misspelling(variable: str) -> None:
@@ -1409,7 +1422,11 @@ class _Block[Resource]:
         return self._manager.__enter__()
 
     def __exit__(self, *error: object) -> None:
-        self._manager.__exit__(None, None, None)
+        try:
+            self._manager.__exit__(None, None, None)
+        except LeaseLost:
+            if not any(error):  # it must not hide the exception of the block
+                raise
 
     async def __aenter__(self) -> Resource:
         entering = _Task("enter", self.__enter__)
@@ -1430,7 +1447,7 @@ class _Block[Resource]:
         return entering.result()
 
     async def __aexit__(self, *error: object) -> None:
-        await _leave(self.__exit__)
+        await _leave(functools.partial(self.__exit__, *error))
 
     def __call__[Function: Callable[..., Any]](self, function: Function) -> Function:
         def call(*arguments: Any, **options: Any) -> Any:
@@ -3298,10 +3315,19 @@ class _Contender:
 class _Held:
     def __init__(self, keeper: _Keeper) -> None:
         self._keeper = keeper
+        self._told = False
+        """Whether the program has learned of a loss, or has asked to be told."""
 
     def is_held(self) -> bool:
         """Whether it cannot have expired yet, and no other loss is known. Once this is false, it stays false."""
-        return self._keeper.is_held()
+        if self._keeper.is_held():
+            return True
+        self._told = True
+        return False
+
+    def _require(self) -> None:
+        if not self.is_held():
+            self._keeper.require()
 
     @property
     def loss(self) -> LeaseLost | None:
@@ -3310,11 +3336,13 @@ class _Held:
 
     def wait_for_loss(self, timeout: Duration | None = None) -> bool:
         """Waits until it is lost or released. Returns False if it is still held after the timeout."""
-        return self._keeper.wait(math.inf if timeout is None else _seconds("timeout", timeout))
+        self._keeper.wait(math.inf if timeout is None else _seconds("timeout", timeout))
+        return not self.is_held()
 
     def on_loss(self, action: Callable[[], object]) -> None:
         """Runs an action in another thread if it is lost, or has been. A release by its owner is no loss."""
         self._keeper.on_loss(action)
+        self._told = True
 
 
 class RenewedLease(_Held, _AsyncExit):
@@ -3539,12 +3567,12 @@ class Lock(_Held):
 
     def txn(self, compare: Iterable[Compare] = (), success: Iterable[Put | Delete | Get] = ()) -> TxnResult:
         """Like `Client.txn`, but if the lock is gone, it writes nothing and raises `LeaseLost`."""
-        self._keeper.require()
+        self._require()
         result = self._client.txn([self.fence, *compare], success, [Get(self.raw_key, keys_only=True)])
         if result:
             return result
         self._found(next(iter(result.results[0].entries), None))
-        self._keeper.require()
+        self._require()
         return replace(result, results=())
 
     def stop(self) -> None:
@@ -3580,6 +3608,8 @@ def _hold(client: _Transactor, name: Text, value: str, ttl: int, timeout: float,
         yield lock
     finally:
         lock._keeper.release()
+    if not lock._told and lock.loss is not None:
+        lock._require()
 
 
 # ===== _client.py
@@ -3633,7 +3663,7 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
 
         `arguments` are those of `Client`, and take precedence.
         """
-        given = _arguments_of(os.environ)
+        given = _arguments_of(os.environ, arguments)
         if "user" in arguments or "token" in arguments:
             given = {name: value for name, value in given.items() if name not in ("user", "password", "token")}
         return cls(**{**given, **arguments})
@@ -3931,6 +3961,9 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
 
         If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second,
         and the call ends at most 3 seconds after the timeout. Observers see the `value`.
+
+        The end of the block raises `LeaseLost` if the lock was lost, unless the block raises an exception itself, has
+        called `on_loss`, or has learned of the loss from the `Lock`.
         """
 
         def steps(canceled: _Signal) -> Iterator[Lock]:

@@ -4,7 +4,7 @@ import asyncio
 import threading
 from unittest import IsolatedAsyncioTestCase
 
-from paxoskv import Compacted, LockTimeout, opening
+from paxoskv import Compacted, LeaseLost, LockTimeout, opening
 from test_failover import LIMIT
 from test_following import WithStreams, put
 from test_owners import WithOwners
@@ -78,6 +78,15 @@ class AsyncOwnerTest(WithOwners, IsolatedAsyncioTestCase):
             held, before = await block.__aenter__(), self.requests("DELETE")
             self.assertTrue(held.is_held() and await cancels(await begun(block.__aexit__(None, None, None))))
             self.until(lambda before=before: self.requests("DELETE") > before)
+
+    async def test_the_end_of_a_block_reports_a_loss_unless_it_has_an_exception(self) -> None:
+        with self.assertRaises(LeaseLost):
+            async with self.client.lock("job", ttl=2):
+                self.now += 2
+        with self.assertRaises(KeyError):
+            async with self.client.lock("job", ttl=2):
+                self.now += 2
+                raise KeyError
 
     async def test_a_lock_decorates_functions_and_coroutines(self) -> None:
         self.patch("_Failover._patience", lambda _: LIMIT)

@@ -164,6 +164,10 @@ class LoginTest(WithAnswers):
 
         self.assertEqual(["Basic YWxpY2U6YTpi", "Basic YWxpY2U6YTpi", "Bearer T", None], self.logins())
 
+    def test_ignored_variables_that_cannot_misdirect_a_request(self) -> None:
+        self.assertEqual(["http://a:1"], self.from_env(ENDPOINTS="http://a:1", CACERT="").endpoints)
+        self.assertEqual(["http://a:1"], self.from_env({"endpoints": "a:1"}, CONTEXT="test").endpoints)
+
     def test_invalid_variables(self) -> None:
         for variables, message in [
             ({"ENDPOINT": "a:1"}, "did you mean PAXOSKV_ENDPOINTS"),
@@ -172,6 +176,8 @@ class LoginTest(WithAnswers):
             ({"USERNAME": "a"}, "did you mean PAXOSKV_USER"),
             ({"TOEKN": "a"}, "did you mean PAXOSKV_TOKEN"),
             ({"ENDPOINTS": " "}, "PAXOSKV_ENDPOINTS is empty"),
+            ({"CONTEXT": "test"}, "cannot use PAXOSKV_CONTEXT"),
+            ({"ENDPOINTS": "a:1", "CACERT": ""}, "PAXOSKV_CACERT is empty"),
             ({"TIMEOUT": "soon"}, "invalid PAXOSKV_TIMEOUT 'soon'"),
             ({"CACERT": __file__}, "cannot read .* PAXOSKV_CACERT"),
             ({"KEY": "a"}, "requires PAXOSKV_CERT"),

@@ -74,6 +74,30 @@ class OwnerTest(WithOwners):
                 self.assertTrue(told.wait(LIMIT))
                 self.assertRaisesRegex(LeaseLost, reason, lock.txn)
 
+    def test_the_end_of_a_block_reports_a_loss_after_the_release(self) -> None:
+        with self.assertRaisesRegex(LeaseLost, "renewed it in time"), self.client.lock("job", ttl=2) as lock:
+            self.assertTrue(lock.is_held() and lock.loss is None and not lock.wait_for_loss(0))
+            self.now = 1.8
+        self.assertTrue(self.requests("DELETE"))
+
+    def test_the_end_of_a_block_reports_no_loss_that_the_program_knows(self) -> None:
+        for learn in (
+            lambda lock: lock.is_held(),
+            lambda lock: lock.loss,
+            lambda lock: lock.wait_for_loss(),
+            lambda lock: lock.on_loss(lambda: None),
+            lambda lock: self.assertRaises(LeaseLost, lock.txn),
+        ):
+            with self.client.lock("job", ttl=2) as lock:
+                self.now += 2
+                learn(lock)
+            self.assertIsInstance(lock.loss, LeaseLost)
+
+    def test_a_loss_does_not_hide_the_exception_of_the_block(self) -> None:
+        with self.assertRaises(KeyError), self.client.lock("job", ttl=2):
+            self.now = 1.8
+            raise KeyError
+
     def test_a_loss_comes_before_the_expiry_and_is_final(self) -> None:
         self.answers["/keepalive"] = problem(503, "no_leader")
         with self.client.lease(2) as lease:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractAsyncContextManager, AbstractContextManager, contextmanager, suppress
 from typing import Any, Self, cast
 
+from ._errors import LeaseLost
 from ._threads import _aside, _Signal, _Task
 
 # How long a canceled entry waits for its cleanup, in seconds. The program may exit next, which would end that thread.
@@ -59,7 +60,11 @@ class _Block[Resource]:
         return self._manager.__enter__()
 
     def __exit__(self, *error: object) -> None:
-        self._manager.__exit__(None, None, None)
+        try:
+            self._manager.__exit__(None, None, None)
+        except LeaseLost:
+            if not any(error):  # it must not hide the exception of the block
+                raise
 
     async def __aenter__(self) -> Resource:
         entering = _Task("enter", self.__enter__)
@@ -80,7 +85,7 @@ class _Block[Resource]:
         return entering.result()
 
     async def __aexit__(self, *error: object) -> None:
-        await _leave(self.__exit__)
+        await _leave(functools.partial(self.__exit__, *error))
 
     def __call__[Function: Callable[..., Any]](self, function: Function) -> Function:
         def call(*arguments: Any, **options: Any) -> Any:

@@ -107,7 +107,7 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
 
         `arguments` are those of `Client`, and take precedence.
         """
-        given = _arguments_of(os.environ)
+        given = _arguments_of(os.environ, arguments)
         if "user" in arguments or "token" in arguments:
             given = {name: value for name, value in given.items() if name not in ("user", "password", "token")}
         return cls(**{**given, **arguments})
@@ -405,6 +405,9 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
 
         If this process ends, the lock is released after its `ttl`. The last wait is rounded up to a whole second,
         and the call ends at most 3 seconds after the timeout. Observers see the `value`.
+
+        The end of the block raises `LeaseLost` if the lock was lost, unless the block raises an exception itself, has
+        called `on_loss`, or has learned of the loss from the `Lock`.
         """
 
         def steps(canceled: _Signal) -> Iterator[Lock]:

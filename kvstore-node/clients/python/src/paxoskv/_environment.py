@@ -14,13 +14,15 @@ _PREFIX = "PAXOSKV_"
 _VARIABLES = ("ENDPOINTS", "TIMEOUT", "CACERT", "CERT", "KEY", "USER", "PASSWORD", "TOKEN")
 
 
-def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
-    """Returns the arguments of `Client` that the variables set."""
+def _arguments_of(environment: Mapping[str, str], explicit: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns the arguments of `Client` that the variables set. Those of the program are `explicit`."""
     for name in environment:
         _reject_misspelling(name)
     given = {name: environment[_PREFIX + name] for name in _VARIABLES if _PREFIX + name in environment}
     if not given.get("ENDPOINTS", "unset").strip():
         raise ValueError("PAXOSKV_ENDPOINTS is empty; set it to the addresses of the nodes, or unset it")
+    if not explicit.keys() & {"endpoints", "url"}:
+        _reject_ignored(given, environment.get(_PREFIX + "CONTEXT", ""), "ssl_context" in explicit)
     # A line end stays behind if a variable is filled from a file. Spaces can be a part of a password.
     given = {name: value.rstrip("\r\n") if name == "PASSWORD" else value.strip() for name, value in given.items()}
     given = {name: value for name, value in given.items() if value}
@@ -36,6 +38,17 @@ def _arguments_of(environment: Mapping[str, str]) -> dict[str, Any]:
     if given.keys() & {"CACERT", "CERT", "KEY"}:
         arguments["ssl_context"] = _renewed_context(given.get("CACERT"), given.get("CERT"), given.get("KEY"))
     return arguments
+
+
+def _reject_ignored(given: Mapping[str, str], context: str, has_tls: bool) -> None:
+    """Rejects a variable without an effect, if requests would then go to another cluster or lack TLS."""
+    if context and "ENDPOINTS" not in given:
+        raise ValueError("this client cannot use PAXOSKV_CONTEXT; set PAXOSKV_ENDPOINTS, or unset it")
+    files = {name: given[name].strip() for name in ("CACERT", "CERT") if name in given}
+    lacks_scheme = any("://" not in each for each in given.get("ENDPOINTS", "").replace(",", " ").split())
+    if files and not any(files.values()) and lacks_scheme and not has_tls:
+        advice = "name a file in it, unset it, or write https:// or http:// before each endpoint"
+        raise ValueError(f"{_PREFIX}{min(files)} is empty; {advice}")
 
 
 def _reject_misspelling(variable: str) -> None:

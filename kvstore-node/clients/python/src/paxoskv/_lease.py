@@ -12,10 +12,19 @@ from ._keeper import _Keeper
 class _Held:
     def __init__(self, keeper: _Keeper) -> None:
         self._keeper = keeper
+        self._told = False
+        """Whether the program has learned of a loss, or has asked to be told."""
 
     def is_held(self) -> bool:
         """Whether it cannot have expired yet, and no other loss is known. Once this is false, it stays false."""
-        return self._keeper.is_held()
+        if self._keeper.is_held():
+            return True
+        self._told = True
+        return False
+
+    def _require(self) -> None:
+        if not self.is_held():
+            self._keeper.require()
 
     @property
     def loss(self) -> LeaseLost | None:
@@ -24,11 +33,13 @@ class _Held:
 
     def wait_for_loss(self, timeout: Duration | None = None) -> bool:
         """Waits until it is lost or released. Returns False if it is still held after the timeout."""
-        return self._keeper.wait(math.inf if timeout is None else _seconds("timeout", timeout))
+        self._keeper.wait(math.inf if timeout is None else _seconds("timeout", timeout))
+        return not self.is_held()
 
     def on_loss(self, action: Callable[[], object]) -> None:
         """Runs an action in another thread if it is lost, or has been. A release by its owner is no loss."""
         self._keeper.on_loss(action)
+        self._told = True
 
 
 class RenewedLease(_Held, _AsyncExit):

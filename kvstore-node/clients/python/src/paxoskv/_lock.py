@@ -54,12 +54,12 @@ class Lock(_Held):
 
     def txn(self, compare: Iterable[Compare] = (), success: Iterable[Put | Delete | Get] = ()) -> TxnResult:
         """Like `Client.txn`, but if the lock is gone, it writes nothing and raises `LeaseLost`."""
-        self._keeper.require()
+        self._require()
         result = self._client.txn([self.fence, *compare], success, [Get(self.raw_key, keys_only=True)])
         if result:
             return result
         self._found(next(iter(result.results[0].entries), None))
-        self._keeper.require()
+        self._require()
         return replace(result, results=())
 
     def stop(self) -> None:
@@ -95,3 +95,5 @@ def _hold(client: _Transactor, name: Text, value: str, ttl: int, timeout: float,
         yield lock
     finally:
         lock._keeper.release()
+    if not lock._told and lock.loss is not None:
+        lock._require()

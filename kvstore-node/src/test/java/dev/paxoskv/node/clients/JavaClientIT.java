@@ -239,7 +239,7 @@ class JavaClientIT {
         try (FencedLock next = kv.tryLock("l/job", PATIENCE, options).orElseThrow()) {
             assertThat(next.token()).isGreaterThan(former.token());
             assertThat(kv.txn().when(former.fence()).commit().succeeded()).isFalse();
-            former.close();
+            former.lease().close();
             assertThat(kv.txn().when(next.fence()).commit().succeeded()).isTrue();
         }
         assertThat(kv.lockOwner("l/job")).isEmpty();

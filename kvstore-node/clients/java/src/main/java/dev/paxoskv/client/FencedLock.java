@@ -1,5 +1,6 @@
 package dev.paxoskv.client;
 
+import dev.paxoskv.client.error.LeaseLostException;
 import dev.paxoskv.client.error.UnavailableException;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.lease.LeaseRenewal;
@@ -96,9 +97,14 @@ public final class FencedLock implements AutoCloseable {
         return lease;
     }
 
-    /** Releases the lock by closing its lease. */
+    /**
+     * Releases the lock by closing its lease.
+     *
+     * @throws LeaseLostException if the lock was lost, unless the program has an action for {@link #onLoss}, or has learned of
+     *     the loss from {@link #isHeld} or from the lease
+     */
     @Override
     public void close() {
-        lease.close();
+        lease.closeAndReportLoss();
     }
 }

@@ -5,6 +5,7 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.lease.LeaseRenewal;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -19,6 +20,9 @@ public final class Lease implements AutoCloseable {
     private final Resources resources;
     private final LeaseRenewal renewal;
     private final ReentrantLock closing = new ReentrantLock();
+    /** Whether the program has learned of a loss, or has asked to be told. */
+    private final AtomicBoolean told = new AtomicBoolean();
+
     private boolean closed;
 
     private Lease(RestClient rest, Resources resources, LeaseRenewal renewal) {
@@ -47,12 +51,18 @@ public final class Lease implements AutoCloseable {
 
     /** Whether the lease is neither lost nor closed. Sends no request. */
     public boolean isValid() {
-        return renewal.isValid();
+        boolean valid = renewal.isValid();
+        if (!valid) {
+            told.set(true);
+        }
+        return valid;
     }
 
     /** Throws a {@link LeaseLostException} with the reason unless the lease is valid. */
     public void requireValid() {
-        renewal.requireOpen();
+        if (!isValid()) {
+            renewal.requireOpen();
+        }
     }
 
     /**
@@ -61,12 +71,22 @@ public final class Lease implements AutoCloseable {
      */
     public void onLoss(Runnable action) {
         renewal.onExpiry(Objects.requireNonNull(action));
+        told.set(true);
     }
 
     /** Revokes the lease, which deletes its keys. If that fails, the lease expires. Works in an interrupted thread too. */
     @Override
     public void close() {
         close(LeaseRenewal.REVOKE_TIME);
+    }
+
+    /** Closes the lease, and then throws a loss of which the program does not know. */
+    void closeAndReportLoss() {
+        boolean ended = !renewal.isValid();
+        close();
+        if (ended && !told.getAndSet(true)) {
+            renewal.requireValid();
+        }
     }
 
     void close(Duration time) {

@@ -5,6 +5,7 @@ import static dev.paxoskv.client.ScriptedNode.SILENCE;
 import static dev.paxoskv.client.ScriptedNode.json;
 import static dev.paxoskv.client.ScriptedNode.problem;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.client.error.LeaseLostException;
@@ -195,6 +196,35 @@ class LeaseTest extends TwoNodes {
 
         assertThat(lock.isHeld()).isFalse();
         assertThatThrownBy(lock.lease()::requireValid).hasMessageContaining("has lost its lock");
+    }
+
+    @Test
+    void closingALostLockThrowsOnce() throws InterruptedException {
+        FencedLock lock = lostLock();
+
+        assertThatThrownBy(lock::close).isInstanceOf(LeaseLostException.class).hasMessageContaining("its client");
+        assertThatCode(lock::close).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"isHeld", "onLoss", "requireValid"})
+    void closingALostLockDoesNotThrowIfTheProgramKnows(String method) throws InterruptedException {
+        FencedLock lock = lostLock();
+        switch (method) {
+            case "isHeld" -> assertThat(lock.isHeld()).isFalse();
+            case "onLoss" -> lock.onLoss(() -> {});
+            default -> assertThatThrownBy(lock.lease()::requireValid).isInstanceOf(LeaseLostException.class);
+        }
+
+        assertThatCode(lock::close).doesNotThrowAnyException();
+    }
+
+    private FencedLock lostLock() throws InterruptedException {
+        first.answers(GRANTED, ACQUIRED, json("{}"));
+        FencedLock lock = kv.tryLock("job", PATIENCE).orElseThrow();
+        assertThat(lock.isHeld()).isTrue();
+        kv.close();
+        return lock;
     }
 
     @Test
