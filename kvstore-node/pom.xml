@@ -121,7 +121,7 @@
       <groupId>org.jline</groupId>
       <artifactId>jline-terminal-ffm</artifactId>
     </dependency>
-    <!-- 'paxoskv COMMAND -o yaml'. -->
+    <!-- The OpenAPI document. -->
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>

@@ -37,7 +37,6 @@ final class ExportEntries {
     private static final int MOST_NAMED = 10;
 
     private final Set<String> ignored = new LinkedHashSet<>();
-    private long withLease;
     private long withFlags;
     private @Nullable String namespace;
 
@@ -104,9 +103,6 @@ final class ExportEntries {
         if (!entry.key().hasRemaining()) {
             throw item.invalid("the key is empty");
         }
-        item.repeated()
-                .forEach(name -> ignore("the field \"" + name + "\" is there twice, and its first value is ignored"));
-        withLease += hasLease(item) ? 1 : 0;
         withFlags += format == ExportFormat.CONSUL && isSet(item.fields().path("flags")) ? 1 : 0;
         return entry;
     }
@@ -120,15 +116,8 @@ final class ExportEntries {
     }
 
     /** Returns warnings about data that the export has and the import drops. */
-    List<String> losses(boolean skipsLeased) {
+    List<String> losses() {
         List<String> losses = new ArrayList<>(ignored);
-        if (withLease > 0) {
-            losses.add(
-                    skipsLeased
-                            ? "skipped " + withLease + " keys with a lease"
-                            : "leases are not imported, so no imported key expires (keys with a lease: " + withLease
-                                    + "); an imported lock stays held until you delete its key. --skip-leased leaves them out");
-        }
         if (withFlags > 0) {
             losses.add("Consul's flags are not imported (keys with flags: " + withFlags + ")");
         }

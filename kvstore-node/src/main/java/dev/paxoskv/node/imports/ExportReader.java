@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.imports.JsonSource.Item;
 import dev.paxoskv.node.input.JsonInput;
+import dev.paxoskv.node.input.Visible;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -40,7 +41,14 @@ public final class ExportReader {
     private long bytesWithoutValue;
     private boolean hasValues;
     private long number;
-    private @Nullable String miscount;
+    private long skippedWithLease;
+
+    /** What happens to a key that had a lease. */
+    public enum Leased {
+        REJECT,
+        SKIP,
+        INCLUDE
+    }
 
     /**
      * How to read.
@@ -48,9 +56,9 @@ public final class ExportReader {
      * @param format null to recognize it
      * @param skip the position of the last entry that is not passed on
      * @param partial whether to accept an export that lacks keys
-     * @param skipLeased whether to leave out the keys that had a lease
+     * @param leased what to do with the keys that had a lease
      */
-    public record Options(@Nullable ExportFormat format, long skip, boolean partial, boolean skipLeased) {}
+    public record Options(@Nullable ExportFormat format, long skip, boolean partial, Leased leased) {}
 
     private ExportReader(String name, Options options, ObjLongConsumer<ImportEntry> receiver) {
         this.name = name;
@@ -70,10 +78,9 @@ public final class ExportReader {
             throws IOException {
         ExportReader reader = new ExportReader(name, options, receiver);
         reader.read(new BufferedReader(text));
-        List<String> warnings = new ArrayList<>(reader.entries.losses(options.skipLeased()));
-        reader.lineFormats.warning().ifPresent(warnings::add);
-        if (reader.miscount != null) {
-            warnings.add(reader.miscount);
+        List<String> warnings = new ArrayList<>(reader.entries.losses());
+        if (reader.skippedWithLease > 0) {
+            warnings.add("skipped " + reader.skippedWithLease + " keys with a lease");
         }
         return warnings;
     }
@@ -147,9 +154,8 @@ public final class ExportReader {
     }
 
     private void readLines(JsonSource json) throws IOException {
-        json.parser().disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION); // a repeated field gets a warning
         boolean complete = false;
-        boolean countable = options.skip() == 0;
+        long unread = json.skippedLines();
         long previous = 0;
         long keys = 0;
         while (json.parser().nextToken() != null) {
@@ -165,13 +171,9 @@ public final class ExportReader {
                 continue;
             }
             lineFormats.endOfExport(item);
-            long stated = item.fields().path("keys").asLong(keys);
-            if (countable && stated != keys && miscount == null) { // no error, because people filter exports
-                miscount = name + ", line " + item.line() + ": the export had " + stated + " keys, but " + keys
-                        + " are here";
-            }
+            checkCount(item, keys, unread);
             keys = 0;
-            countable = true;
+            unread = 0;
         }
         lineFormats.endOfInput();
         if (!complete && !options.partial()) {
@@ -180,6 +182,16 @@ public final class ExportReader {
                             ? name + " is empty" + (options.skip() > 0 ? " after line " + options.skip() : "")
                             : name + " is truncated: the last line of an export is missing; export it again, or add"
                                     + " --partial for a file that has no such line");
+        }
+    }
+
+    /** Each line that was skipped unread may have had one of the keys. */
+    private void checkCount(Item last, long keys, long unread) throws InvalidExportException {
+        long stated = last.fields().path("keys").asLong(keys);
+        long most = keys + unread;
+        if ((stated < keys || stated > most) && !options.partial()) {
+            throw last.invalid("the export had " + stated + " keys, but " + (stated < keys ? keys : most)
+                    + " are here; export it again, or add --partial if you have edited it");
         }
     }
 
@@ -253,7 +265,7 @@ public final class ExportReader {
         hasValues |= format != ExportFormat.ETCD
                 || options.format() != null
                 || item.fields().has("value");
-        boolean isWanted = !options.skipLeased() || !ExportEntries.hasLease(item);
+        boolean isWanted = isWanted(item, entry, position);
         if (!hasValues && !isWanted) {
             return;
         }
@@ -274,6 +286,23 @@ public final class ExportReader {
         if (isWanted) {
             pass(entry, position);
         }
+    }
+
+    private boolean isWanted(Item item, ImportEntry entry, long position) throws InvalidExportException {
+        if (!ExportEntries.hasLease(item) || position <= options.skip()) {
+            return true;
+        }
+        return switch (options.leased()) {
+            case INCLUDE -> true;
+            case SKIP -> {
+                skippedWithLease++;
+                yield false;
+            }
+            case REJECT ->
+                throw item.invalid("the key \"" + Visible.stored(entry.keyBytes()) + "\" has a lease, but would never"
+                        + " expire after an import; add --skip-leased to omit such keys, or --include-leased to make"
+                        + " them permanent");
+        };
     }
 
     private void pass(ImportEntry entry, long position) {

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The JSON of an export. It holds only one small object in memory at a time.
@@ -23,9 +21,8 @@ record JsonSource(JsonParser parser, String name, long skippedLines) {
      * An object, and the line in which it starts. Arrays and objects in it are empty.
      *
      * @param fields those that a format knows, and the names of the first others
-     * @param repeated the fields that are there twice; the last value counts
      */
-    record Item(ObjectNode fields, Set<String> repeated, String source, long line) {
+    record Item(ObjectNode fields, String source, long line) {
         InvalidExportException invalid(String cause) {
             return new InvalidExportException(source + ", line " + line + ": " + cause);
         }
@@ -45,17 +42,15 @@ record JsonSource(JsonParser parser, String name, long skippedLines) {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw invalid("expected an object with a key and a value, found " + kind(value()));
         }
-        Item item = new Item(NODES.objectNode(), new TreeSet<>(), name, line());
+        Item item = new Item(NODES.objectNode(), name, line());
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String field = parser.currentName();
             parser.nextToken();
             JsonNode value = value();
-            if (!ExportEntries.isKnown(field)) {
-                if (item.fields().size() < MOST_IGNORED) {
-                    item.fields().putNull(field);
-                }
-            } else if (item.fields().replace(field, value) != null) {
-                item.repeated().add(field);
+            if (ExportEntries.isKnown(field)) {
+                item.fields().set(field, value);
+            } else if (item.fields().size() < MOST_IGNORED) {
+                item.fields().putNull(field);
             }
         }
         return item;

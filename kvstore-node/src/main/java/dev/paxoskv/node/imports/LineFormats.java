@@ -3,12 +3,11 @@ package dev.paxoskv.node.imports;
 import dev.paxoskv.node.imports.JsonSource.Item;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Finds the format of JSON Lines. {@code jq} makes such lines of the exports of Consul and etcd, but people also add fields
  * such as {@code version} to lines with text. Only PaxosKV's format has a last line, so lines that can be both wait for the
- * end of their export.
+ * end of their export, and are rejected if it has that line.
  */
 final class LineFormats {
     private static final int MOST_WAITING = 10_000;
@@ -33,7 +32,6 @@ final class LineFormats {
     private final List<Line> waiting = new ArrayList<>();
     private long waitingChars;
     private Reading reading = Reading.UNDECIDED;
-    private boolean overruled;
 
     /** With {@code partial}, the input may lack the last line. */
     LineFormats(boolean partial, Receiver receiver) {
@@ -63,22 +61,14 @@ final class LineFormats {
 
     /** Takes the last line of an export. Another export may follow. */
     void endOfExport(Item last) throws InvalidExportException {
-        if (reading == Reading.BY_FIELDS) {
+        if (reading == Reading.BY_FIELDS || !waiting.isEmpty()) {
             throw last.invalid(AMBIGUOUS);
         }
-        overruled |= !waiting.isEmpty();
-        decide(Reading.UNDECIDED);
+        reading = Reading.UNDECIDED;
     }
 
     void endOfInput() throws InvalidExportException {
         decide(Reading.BY_FIELDS);
-    }
-
-    Optional<String> warning() {
-        return overruled
-                ? Optional.of("keys and values are read as text, because the export has PaxosKV's last line;"
-                        + " for base64, add --format consul or --format etcd")
-                : Optional.empty();
     }
 
     private void decide(Reading decided) throws InvalidExportException {

@@ -30,14 +30,24 @@ public final class YamlWriter {
 
     private final StringBuilder out = new StringBuilder();
     private final int maxChars;
+    private final Comparator<String> order;
 
-    private YamlWriter(int maxChars) {
+    private YamlWriter(int maxChars, Comparator<String> order) {
         this.maxChars = maxChars;
+        this.order = order;
     }
 
     /** Returns lines that each have a line end. The result is empty if they would have more than {@code maxChars}. */
     public static Optional<String> write(JsonNode tree, int maxChars) {
-        YamlWriter writer = new YamlWriter(maxChars);
+        return write(tree, new YamlWriter(maxChars, ORDER));
+    }
+
+    /** Returns the lines of a tree whose size is limited already, with the fields in their own order. */
+    public static String writeUnsorted(JsonNode tree) {
+        return write(tree, new YamlWriter(Integer.MAX_VALUE, (_, _) -> 0)).orElseThrow();
+    }
+
+    private static Optional<String> write(JsonNode tree, YamlWriter writer) {
         try {
             writer.value(tree, 0);
             return Optional.of(writer.out.toString());
@@ -60,7 +70,7 @@ public final class YamlWriter {
         } else {
             List<String> names = node.propertyStream()
                     .map(field -> field.getKey())
-                    .sorted(ORDER)
+                    .sorted(order)
                     .toList();
             for (int i = 0; i < names.size(); i++) {
                 append(" ".repeat(i == 0 ? 0 : indent));

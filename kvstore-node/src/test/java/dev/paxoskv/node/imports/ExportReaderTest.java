@@ -32,7 +32,7 @@ class ExportReaderTest {
     private static final String ETCD = """
             {"header":{"cluster_id":14841639068965178418,"revision":4},"kvs":[
             {"key":"YS8=","create_revision":2,"mod_revision":2,"version":1},
-            {"key":"YS9jaXR5","create_revision":3,"mod_revision":3,"version":1,"value":"S8O2bG4=","lease":75878},
+            {"key":"YS9jaXR5","create_revision":3,"mod_revision":3,"version":1,"value":"S8O2bG4="},
             {"key":"YS9sb2dv","create_revision":4,"mod_revision":4,"version":1,"value":"/w=="}],"count":3}
             """;
 
@@ -71,8 +71,40 @@ class ExportReaderTest {
     void warnsAboutWhatIsNotImported() {
         assertThat(read(OWN, "").errors()).isEmpty();
         assertThat(read(CONSUL, "").errors()).contains("keys with flags: 1");
-        assertThat(read(ETCD, "").errors()).contains("keys with a lease: 1", "an imported lock");
-        assertThat(read(OWN.substring(OWN.indexOf('\n') + 1), "").errors()).contains("had 3 keys, but 2 are here");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OWN, ETCD})
+    void aKeyWithALeaseNeedsADecision(String export) {
+        String leased = export.replaceFirst("(\"Köln\"|\"S8O2bG4=\")", "$1,\"lease\":75878");
+
+        assertThat(read(leased, "").exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(read(leased, "").errors()).contains("\"a/city\" has a lease", "--skip-leased", "--include-leased");
+        assertThat(read(leased, "--include-leased").text()).isEqualTo(READ);
+        assertThat(read(leased, "--skip-leased").text()).doesNotContain("city").endsWith("would import 2 keys\n");
+        assertThat(read(leased, "--skip 2").exitCode()).isZero();
+        assertThat(read(leased.replace("75878", "0"), "").text()).isEqualTo(READ);
+    }
+
+    @Test
+    void anExportThatLacksALineIsPartial() {
+        String lacking = OWN.substring(OWN.indexOf('\n') + 1);
+
+        for (String options : new String[] {"", "--skip 1"}) {
+            assertThat(read(lacking, options).errors()).contains("had 3 keys, but 2 are here", "--partial");
+            assertThat(read(lacking, options).exitCode()).isEqualTo(ExitCode.ERROR);
+            assertThat(read(OWN, options).exitCode()).isZero();
+        }
+        assertThat(read(lacking, "--partial").exitCode()).isZero();
+    }
+
+    @Test
+    void aLastLineDoesNotDecideBetweenTextAndBase64() {
+        String lines = "{\"key\":\"a\",\"flags\":0,\"value\":\"Yg==\"}\n{\"end\":true}";
+
+        assertThat(read(lines, "").errors()).contains("can be text or base64");
+        assertThat(read(lines, "--format consul").text()).startsWith("a\tb\n");
+        assertThat(read(lines.replace("Yg==", "hello"), "").text()).startsWith("a\thello\n");
     }
 
     @Test
@@ -126,6 +158,7 @@ class ExportReaderTest {
             {"key":"a",/*b*/"value":"b"}                          | invalid JSON: Unexpected character ('/'
             {"key":"a","value":"b"]                               | invalid JSON: Unexpected close marker
             [{"key":"a","key":"b","value":"c"}]                   | Duplicate field 'key'
+            {"key":"a","value":"b","value":"c"}                   | Duplicate field 'value'
             {"key":"a","value":80}                                | "value" is a number
             {"key":"","value":"b"}                                | the key is empty
             {"Key":"a","value":"b"}                               | unknown field "Key"

@@ -29,8 +29,8 @@ public final class ImportTargets {
     /** Returns all targets. */
     public static List<FuzzTarget> all() {
         return List.of(
-                target("import file", new ExportReader.Options(null, 0, false, false)),
-                target("import file, resumed", new ExportReader.Options(null, 1, true, true)));
+                target("import file", new ExportReader.Options(null, 0, false, ExportReader.Leased.INCLUDE)),
+                target("import file, resumed", new ExportReader.Options(null, 1, true, ExportReader.Leased.SKIP)));
     }
 
     private static FuzzTarget target(String name, ExportReader.Options options) {

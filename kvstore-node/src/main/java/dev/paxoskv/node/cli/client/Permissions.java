@@ -2,7 +2,6 @@ package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.RoleInfo.Permission;
-import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.statemachine.command.PermittedKeys;
 import java.util.List;
 import java.util.Locale;
@@ -27,15 +26,16 @@ public final class Permissions {
         }
     }
 
-    /** Returns the access, the kind of the keys, the first key and the end of a range, with tabs between them. */
-    public static byte[] columns(Permission permission) {
+    /** Returns the access, the kind of the keys, the first key and the end of a range. */
+    public static byte[][] columns(Permission permission) {
         PermittedKeys keys = keys(permission);
         Bytes end = keys.kind() == PermittedKeys.Kind.RANGE ? permission.end() : null;
-        return Output.columns(
-                Bytes.of(permission.access()).toByteArray(),
-                Bytes.of(keys.kind().name().toLowerCase(Locale.ROOT)).toByteArray(),
-                keys.kind() == PermittedKeys.Kind.ALL ? new byte[0] : keys.key(),
-                end == null ? new byte[0] : end.toByteArray());
+        return new byte[][] {
+            Bytes.of(permission.access()).toByteArray(),
+            Bytes.of(keys.kind().name().toLowerCase(Locale.ROOT)).toByteArray(),
+            keys.kind() == PermittedKeys.Kind.ALL ? new byte[0] : keys.key(),
+            end == null ? new byte[0] : end.toByteArray()
+        };
     }
 
     private static PermittedKeys keys(Permission permission) {

@@ -2,7 +2,6 @@ package dev.paxoskv.node.cli.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.input.Visible;
 import java.io.InputStream;
 import java.io.PrintStream;
 
@@ -37,10 +36,5 @@ public record Console(InputStream in, PrintStream out, PrintStream err) {
         if (out.checkError()) {
             throw new OutputFailure();
         }
-    }
-
-    /** Prints a stored text and a line end: exactly for a program, and as one line on a terminal. */
-    public void printStored(String text) {
-        out.println(out instanceof TerminalStream ? Visible.line(text) : text);
     }
 }

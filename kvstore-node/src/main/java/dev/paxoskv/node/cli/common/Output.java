@@ -3,6 +3,8 @@ package dev.paxoskv.node.cli.common;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.input.Visible;
+import dev.paxoskv.node.kubernetes.YamlWriter;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.function.Supplier;
@@ -76,18 +78,23 @@ public final class Output {
         }
     }
 
-    /** The same for lines with stored text, such as names: see {@link Console#printStored}. */
+    /** The same for lines that contain stored text. It is escaped, so that it cannot fake a line. */
     public void printStored(Console console, List<String> lines, Supplier<? extends JsonNode> json) {
-        if (isData()) {
-            print(console, "", "", json);
-        } else {
-            lines.forEach(console::printStored);
-        }
+        print(console, lines.stream().map(Visible::line).toList(), json);
     }
 
-    /** The same for one line, with the value alone for the raw format. */
+    /** The same for a single result, with its exact value for the raw format. */
     public void printStored(Console console, String text, String raw, Supplier<? extends JsonNode> json) {
-        printStored(console, List.of(isRaw() ? raw : text), json);
+        print(console, Visible.line(text), raw, json);
+    }
+
+    /** Prints one name per line: escaped for people, and with {@link #printRow} for scripts. */
+    public void printNames(Console console, List<String> names, Supplier<? extends JsonNode> json) {
+        if (isRaw()) {
+            names.forEach(name -> printRow(console, name.getBytes(UTF_8)));
+        } else {
+            print(console, names.stream().map(Visible::stored).toList(), json);
+        }
     }
 
     /** Prints a table. In the raw format, it has no header, and tabs separate the cells. */
@@ -101,22 +108,37 @@ public final class Output {
         }
     }
 
-    /** Prints bytes unchanged, with a line end. */
+    /** Prints a value unchanged, with a line end. */
     public static void printBytes(Console console, byte[] bytes) {
         console.out().writeBytes(bytes);
         console.out().println();
     }
 
-    /** Joins the cells of a line of the raw format. */
-    public static byte[] columns(byte[]... cells) {
+    /**
+     * Prints keys or names as one line of the raw format, with tabs between them. Fails if one contains a separator, because
+     * a script would take its parts for other keys.
+     */
+    public static void printRow(Console console, byte[]... cells) {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int i = 0; i < cells.length; i++) {
+            requireNoSeparator(cells[i], cells.length > 1);
             if (i > 0) {
                 line.write('\t');
             }
             line.writeBytes(cells[i]);
         }
-        return line.toByteArray();
+        printBytes(console, line.toByteArray());
+    }
+
+    private static void requireNoSeparator(byte[] cell, boolean hasColumns) {
+        for (byte each : cell) {
+            if (each == '\n' || each == '\r' || (each == '\t' && hasColumns)) {
+                throw new CommandFailure(
+                        ExitCode.ERROR,
+                        "cannot list \"" + Visible.stored(cell) + "\" with -o raw, because it contains a "
+                                + (each == '\t' ? "tab" : "line end") + "; use -o json");
+            }
+        }
     }
 
     private void printYaml(Console console, JsonNode document) {
@@ -124,7 +146,7 @@ public final class Output {
             console.out().println("---");
         }
         continued = true;
-        console.out().writeBytes(Yaml.print(document).getBytes(UTF_8));
+        console.out().writeBytes(YamlWriter.writeUnsorted(document).getBytes(UTF_8));
     }
 
     /** Whether a person reads the output of this process. */

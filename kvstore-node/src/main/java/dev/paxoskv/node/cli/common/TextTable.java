@@ -61,11 +61,12 @@ public final class TextTable {
         return narrow;
     }
 
-    /** Returns the rows for scripts: without the header, the cells separated by tabs. */
+    /** Returns the rows for scripts: without the header, the escaped cells separated by tabs. */
     String cells() {
         StringBuilder text = new StringBuilder();
         for (List<String> row : rows.subList(1, rows.size())) {
-            text.append(String.join("\t", row)).append('\n');
+            text.append(String.join("\t", row.stream().map(Visible::line).toList()))
+                    .append('\n');
         }
         return text.toString();
     }

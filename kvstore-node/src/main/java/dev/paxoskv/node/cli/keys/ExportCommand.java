@@ -36,8 +36,7 @@ import picocli.CommandLine.Parameters;
                   {"key": "logo", "value_base64": "iVBORw0KGgo="}
                   {"end": true, "keys": 2}
 
-                A key with a lease has the field 'lease'. The command warns with the number of such keys, because an \
-                import makes them permanent.
+                A key with a lease has the field 'lease', so that 'paxoskv import' can tell it from permanent keys.
 
                 Examples:
                   paxoskv export > all.jsonl
@@ -56,10 +55,13 @@ public final class ExportCommand extends ClientCommand {
             description = "Omit keys that have a lease, such as locks, which an import would make permanent.")
     private boolean skipLeased;
 
+    @Option(names = "--force", description = "Replace FILE even if it is not an earlier export.")
+    private boolean force;
+
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "The file to create or replace (default, or '-': standard output).")
+            description = "The file to create, or an export to replace (default, or '-': standard output).")
     private @Nullable Path file;
 
     public ExportCommand(Console console) {
@@ -73,12 +75,8 @@ public final class ExportCommand extends ClientCommand {
             return ExitCode.OK;
         }
         long exported;
-        try (SnapshotOutput out = SnapshotLocation.of(file).write(false)) {
-            out.restart();
-            OutputStream buffered = new BufferedOutputStream(out, 1 << 16);
-            exported = export(buffered);
-            buffered.flush();
-            out.complete(null);
+        try {
+            exported = exportTo(file);
         } catch (IOException e) {
             throw unwritable(e);
         } catch (UncheckedIOException e) {
@@ -86,6 +84,27 @@ public final class ExportCommand extends ClientCommand {
         }
         console.err().println("exported " + exported + " keys to " + file);
         return ExitCode.OK;
+    }
+
+    private long exportTo(Path target) throws IOException {
+        requireReplaceable(target);
+        try (SnapshotOutput out = SnapshotLocation.of(target).write(false)) {
+            out.restart();
+            OutputStream buffered = new BufferedOutputStream(out, 1 << 16);
+            long exported = export(buffered);
+            buffered.flush();
+            requireReplaceable(target); // it may have appeared meanwhile
+            out.complete(null);
+            return exported;
+        }
+    }
+
+    private void requireReplaceable(Path target) throws IOException {
+        if (!force && SnapshotLocation.of(target).exists() && !ExportWriter.isEmptyOrExport(target)) {
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    target + " exists and is not an export; nothing was written. Use --force to replace it");
+        }
     }
 
     private CommandFailure unwritable(IOException failure) {

@@ -5,13 +5,20 @@ import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.Console;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** Writes the JSON Lines that {@code paxoskv import} reads. Its failures are {@link UncheckedIOException}s. */
 final class ExportWriter {
+    private static final Pattern LAST_LINE = Pattern.compile("\\{\"end\":true,\"keys\":\\d+}\\s*\\z");
+    private static final int TAIL_BYTES = 64;
+
     private final OutputStream out;
     private final boolean skipLeased;
     private long exported;
@@ -20,6 +27,18 @@ final class ExportWriter {
     ExportWriter(OutputStream out, boolean skipLeased) {
         this.out = out;
         this.skipLeased = skipLeased;
+    }
+
+    /** Returns whether a file has no content, or ends like an export. */
+    static boolean isEmptyOrExport(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(Math.max(0, Files.size(file) - TAIL_BYTES));
+            String tail = new String(in.readNBytes(TAIL_BYTES), StandardCharsets.ISO_8859_1);
+            return tail.isEmpty() || LAST_LINE.matcher(tail).find();
+        }
     }
 
     /** Returns whether to continue. */
@@ -41,19 +60,14 @@ final class ExportWriter {
         return exported + (skipLeased ? leased : 0);
     }
 
-    /** Writes the last line, and reports keys with a lease. */
+    /** Writes the last line, and reports skipped keys. */
     void finish(Console console) {
         if (hasFailed()) {
             return; // the missing last line shows that the export is not complete
         }
         write(OutputJson.object().put("end", true).put("keys", exported));
-        if (leased > 0) {
-            console.err()
-                    .println(
-                            skipLeased
-                                    ? "skipped " + leased + " keys with a lease"
-                                    : "paxoskv: warning: an import makes locks and expiring keys permanent (keys with a lease: "
-                                            + leased + "); --skip-leased leaves them out");
+        if (skipLeased && leased > 0) {
+            console.err().println("skipped " + leased + " keys with a lease");
         }
     }
 

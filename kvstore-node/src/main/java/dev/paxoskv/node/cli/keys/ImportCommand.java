@@ -37,8 +37,9 @@ import picocli.CommandLine.Parameters;
                 replaces existing keys. The input can contain several exports of the same kind. The output of \
                 'etcdctl get --keys-only' is rejected.
 
-                Leases and Consul's flags are not imported. A key that had a lease becomes permanent, so an imported \
-                lock stays held until you delete its key. The command warns with the number of such keys.
+                Leases and Consul's flags are not imported. A key with a lease would become permanent, and a lock \
+                would stay held until you delete its key. So the command fails at such a key, unless you give \
+                --skip-leased or --include-leased.
 
                 The command checks a file completely before the first write, and a pipe while it writes. It writes \
                 up to 128 keys per transaction, and waits up to 2 minutes for a leader. If an import is interrupted, \
@@ -50,7 +51,7 @@ import picocli.CommandLine.Parameters;
                   paxoskv import all.jsonl
                   paxoskv import all.jsonl --if-absent       # keep the values of existing keys
                   paxoskv import consul.json --dry-run       # print the keys and values
-                  etcdctl get --prefix '' -w json | paxoskv import -
+                  etcdctl get --prefix '' -w json | paxoskv import --skip-leased -
                   echo '{"key": "color", "value": "red"}' | paxoskv import --partial -
                 """)
 public final class ImportCommand extends ClientCommand {
@@ -68,9 +69,13 @@ public final class ImportCommand extends ClientCommand {
             description = "Omit keys that have a lease, such as locks, which an import would make permanent.")
     private boolean skipLeased;
 
+    @Option(names = "--include-leased", description = "Import keys that have a lease as permanent keys.")
+    private boolean includeLeased;
+
     @Option(
             names = "--partial",
-            description = "Accept a file without the last line of an export, or the output of 'etcdctl get --limit'.")
+            description = "Accept an export that lacks its last line or has another number of keys than this line"
+                    + " says, or the output of 'etcdctl get --limit'.")
     private boolean partial;
 
     @Option(
@@ -100,6 +105,9 @@ public final class ImportCommand extends ClientCommand {
         if (skip < 0) {
             throw new CommandFailure(ExitCode.USAGE, "invalid --skip " + skip + ": expected 0 or more");
         }
+        if (skipLeased && includeLeased) {
+            throw new CommandFailure(ExitCode.USAGE, "give either --skip-leased or --include-leased");
+        }
         TextInput input = new TextInput(console, file);
         List<String> warnings = dryRun ? list(input) : write(input);
         warnings.forEach(warning -> console.err().println("paxoskv: warning: " + warning));
@@ -121,7 +129,7 @@ public final class ImportCommand extends ClientCommand {
 
     private void print(ImportEntry entry) {
         if (output.isRaw()) {
-            Output.printBytes(console, Output.columns(entry.keyBytes(), entry.valueBytes()));
+            Output.printRow(console, entry.keyBytes(), entry.valueBytes());
         } else {
             String line = OneLine.of(entry.keyBytes()) + "\t" + OneLine.of(entry.valueBytes());
             output.print(console, List.of(line), () -> json(entry));
@@ -173,8 +181,15 @@ public final class ImportCommand extends ClientCommand {
             throws IOException {
         try (TextReader text = new TextReader(new CountedInput(input.bytes(), progress), input.name())) {
             return ExportReader.read(
-                    text, input.name(), new ExportReader.Options(format, skip, partial, skipLeased), receiver);
+                    text, input.name(), new ExportReader.Options(format, skip, partial, leased()), receiver);
         }
+    }
+
+    private ExportReader.Leased leased() {
+        if (skipLeased) {
+            return ExportReader.Leased.SKIP;
+        }
+        return includeLeased ? ExportReader.Leased.INCLUDE : ExportReader.Leased.REJECT;
     }
 
     private static String describe(TextInput input, IOException failure) {

@@ -62,7 +62,7 @@ final class KeyPages {
         /** Returns whether to continue. */
         boolean print(Console console, Output output) {
             if (output.isRaw()) {
-                Output.printBytes(console, name.toByteArray());
+                Output.printRow(console, name.toByteArray());
             } else {
                 output.print(console, OneLine.of(name) + details, "", () -> json);
             }

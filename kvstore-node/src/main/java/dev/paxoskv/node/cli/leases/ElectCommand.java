@@ -118,7 +118,7 @@ public final class ElectCommand extends ClientCommand {
         if (output.isRaw()) {
             Output.printBytes(console, leader.value().toByteArray());
         } else {
-            output.printStored(console, List.of(text(leader.value())), () -> OutputJson.of(leader));
+            output.print(console, List.of(text(leader.value())), () -> OutputJson.of(leader));
         }
         console.out().flush();
     }

@@ -77,7 +77,7 @@ final class HeldLease implements AutoCloseable {
 
     /** Prints the key of a lock, and holds the lock. Throws when the lease has expired. */
     void announceAndHold(LockWire.Acquired lock, Output output) {
-        output.printStored(console, List.of(lock.key().text()), () -> OutputJson.of(lock));
+        output.printStored(console, lock.key().text(), lock.key().text(), () -> OutputJson.of(lock));
         console.out().flush();
         if (console.isPipeClosed()) { // the program that waited for the lock is gone
             throw new CommandFailure(

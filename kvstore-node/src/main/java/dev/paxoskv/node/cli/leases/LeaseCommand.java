@@ -4,6 +4,7 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.lease.LeaseCalls;
 import dev.paxoskv.client.internal.lease.LeaseRenewal;
 import dev.paxoskv.client.internal.wire.LeaseWire;
+import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.LeaseInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.client.OneLine;
@@ -15,6 +16,7 @@ import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -136,12 +138,19 @@ public final class LeaseCommand {
             Received<LeaseInfo> found = Received.of(client.send(LeaseCalls.find(id)), LeaseInfo.class);
             LeaseInfo lease = found.value();
             String remaining = Long.toString(lease.remaining());
-            StringBuilder attached = new StringBuilder();
-            if (keys) {
-                lease.keys().forEach(key -> attached.append('\n').append(OneLine.of(key.key())));
+            List<Bytes> attached =
+                    keys ? lease.keys().stream().map(each -> each.key()).toList() : List.of();
+            if (output.isRaw()) {
+                console.out().println(remaining);
+                attached.forEach(key -> Output.printRow(console, key.toByteArray()));
+            } else {
+                Stream<String> heading = Stream.of(remaining + " of " + lease.ttl());
+                output.print(
+                        console,
+                        Stream.concat(heading, attached.stream().map(OneLine::of))
+                                .toList(),
+                        found::json);
             }
-            String text = remaining + " of " + lease.ttl() + attached;
-            output.print(console, text, remaining + attached, found::json);
         }
         return ExitCode.OK;
     }

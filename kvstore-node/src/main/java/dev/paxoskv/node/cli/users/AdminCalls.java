@@ -35,7 +35,7 @@ record AdminCalls(Console console) {
     /** Prints the names that a method of the public API returns. */
     int list(EndpointOptions endpoints, Output output, Function<PaxosKvClient, List<String>> method) {
         Received<List<String>> names = Received.from(endpoints, method);
-        output.printStored(console, names.value(), names::json);
+        output.printNames(console, names.value(), names::json);
         return ExitCode.OK;
     }
 

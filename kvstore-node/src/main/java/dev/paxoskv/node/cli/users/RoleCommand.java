@@ -165,7 +165,7 @@ public final class RoleCommand {
         Received<RoleInfo> role = AdminCalls.read(endpoints, AuthCalls.role(name), RoleInfo.class);
         List<RoleInfo.Permission> permissions = role.value().permissions();
         if (output.isRaw()) {
-            permissions.forEach(each -> Output.printBytes(console, Permissions.columns(each)));
+            permissions.forEach(each -> Output.printRow(console, Permissions.columns(each)));
         } else {
             Permissions.markPrefixes(role.each(RoleInfo::permissions));
             output.printStored(

@@ -202,7 +202,7 @@ public final class UserCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "NAME", description = "The name of the user.") String name) {
         Received<UserInfo> user = AdminCalls.read(endpoints, AuthCalls.user(name), UserInfo.class);
-        output.printStored(console, user.value().roles(), user::json);
+        output.printNames(console, user.value().roles(), user::json);
         return ExitCode.OK;
     }
 }

@@ -54,6 +54,26 @@ class ExportAndImportTest extends CommandTestBase {
     }
 
     @Test
+    void replacesOnlyAnEmptyFileOrAnExport() throws Exception {
+        Path file = Files.createFile(files.resolve("x"));
+        for (String key : new String[] {"a", "b"}) {
+            put(key, "v".repeat(100));
+            assertThat(run("export", file.toString()).exitCode()).isZero();
+            assertThat(file).content().contains("{\"key\":\"" + key);
+        }
+
+        String secret = "{\"key\":\"the only copy\"}\n";
+        Files.writeString(file, secret);
+        CommandLineRun refused = run("export", file.toString());
+
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(refused.errors()).contains("--force");
+        assertThat(file).hasContent(secret);
+        assertThat(run("export", "--force", file.toString()).exitCode()).isZero();
+        assertThat(file).content().endsWith("{\"end\":true,\"keys\":2}\n");
+    }
+
+    @Test
     void importsInTransactions() {
         // the key k0 comes twice, so it needs another transaction
         CommandLineRun run = piping(lines(0, 130) + lines(0, 1) + "{\"end\":true}\n", "import", "-");
@@ -183,11 +203,10 @@ class ExportAndImportTest extends CommandTestBase {
         direct("put lock v --ttl 600");
 
         CommandLineRun all = run("export");
-        assertThat(all.errors()).contains("keys with a lease: 1", "--skip-leased");
 
-        CommandLineRun imported = piping(all.text(), "import", "-", "--dry-run");
-        assertThat(imported.text()).contains("would import 2 keys");
-        assertThat(imported.errors()).contains("keys with a lease: 1", "--skip-leased");
+        CommandLineRun refused = piping(all.text(), "import", "-");
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(refused.errors()).contains("\"lock\" has a lease", "nothing was imported");
         assertThat(piping(all.text(), "import", "-", "--dry-run", "--skip-leased")
                         .text())
                 .isEqualTo("a\t1\nwould import 1 keys\n");

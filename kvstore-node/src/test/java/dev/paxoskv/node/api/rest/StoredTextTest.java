@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.CommandLineProcess;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.TerminalStream;
 import dev.paxoskv.node.cli.common.TextTable;
 import io.quarkus.test.junit.QuarkusTest;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stored text must not control a terminal, and must reach a pipe unchanged. */
+/** Stored text must not control a terminal, or become something else in a pipe. */
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
 class StoredTextTest extends CommandTestBase {
@@ -58,10 +59,51 @@ class StoredTextTest extends CommandTestBase {
     void aNameCannotFakeALine(String command) {
         String names = "[\"a\\\\b\\nroot" + SHOWN + "\"]";
         String json = "{\"users\":" + names + ",\"roles\":" + names + "}";
-        node.answering(200, "application/json", json).answering(200, "application/json", json);
+        for (int i = 0; i < 3; i++) {
+            node.answering(200, "application/json", json);
+        }
 
-        assertThat(onTerminal(command)).isEqualTo("a\\b\\nroot" + SHOWN + "\n");
-        assertThat(line("", command).text()).isEqualTo("a\\b\nroot" + HIDDEN + "\n");
+        assertThat(onTerminal(command)).isEqualTo("a\\\\b\\nroot" + SHOWN + "\n");
+        assertThat(line("", command).text()).isEqualTo("a\\\\b\\nroot" + SHOWN + "\n");
+        assertThat(line("", command + " -o raw").errors()).contains("contains a line end; use -o json");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys tmp/", "keys tmp/ --delimiter :", "search tmp/", "del --prefix tmp/ --dry-run"})
+    void aKeyCannotFakeALineOfARawList(String command) {
+        put("tmp/a \t\\", "v");
+        assertThat(line("", command + " -o raw").text()).isEqualTo("tmp/a \t\\\n");
+
+        for (String key : new String[] {"tmp/y\rprod/db", "tmp/x\nprod/db"}) {
+            put(key, "v");
+            CommandLineRun run = line("", command + " -o raw");
+
+            assertThat(run.text()).doesNotContain("prod/db");
+            assertThat(run.errors()).contains(OneLine.of(key), "use -o json");
+            assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
+        }
+    }
+
+    @Test
+    void aKeyCannotFakeAColumn() {
+        String export = "{\"key\":\"a\\tb\",\"value\":\"c\"}";
+
+        assertThat(line(export, "import - --partial --dry-run -o raw").errors()).contains("contains a tab");
+    }
+
+    @Test
+    void aRawValueKeepsItsLines() {
+        put("k", "a\nb");
+
+        assertThat(line("", "get --prefix k -o raw").text()).isEqualTo("a\nb\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-01-01", "=", "<<", "no", "1e3", "0x1F", "1:30", "~"})
+    void yamlQuotesWhatCanBeReadAsAnotherType(String value) {
+        put("k", value);
+
+        assertThat(line("", "get k -o yaml").text()).contains("\nvalue: \"" + value + "\"\n");
     }
 
     @Test
