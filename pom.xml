@@ -79,6 +79,8 @@
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
     <cel.version>0.15.0</cel.version>
+    <!-- The classes of CEL need a newer runtime than Quarkus selects. Only the operator's tests use it. -->
+    <cel.protobuf.version>4.36.2</cel.protobuf.version>
     <helm-java.version>0.0.21</helm-java.version>
     <httpclient5.version>5.7</httpclient5.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>

@@ -86,6 +86,12 @@
       <artifactId>cel</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+      <version>${cel.protobuf.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Helm itself, as a library: the tests check the charts without an installed program. -->
     <dependency>
       <groupId>com.marcnuri.helm-java</groupId>
