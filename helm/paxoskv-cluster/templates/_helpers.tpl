@@ -45,10 +45,10 @@ be looked up, so the user must choose.
 
 {{- define "paxoskv-cluster.labels" -}}
 app.kubernetes.io/name: paxoskv-cluster
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/version: {{ include "paxoskv-cluster.version" . | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
+app.kubernetes.io/managed-by: {{ .Release.Service | quote }}
+helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | quote }}
 {{- with .Values.labels }}
 {{ toYaml . }}
 {{- end }}
@@ -97,10 +97,10 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 
 {{/* A container of the test pod. The image has no shell, so each command needs its own container. */}}
 {{- define "paxoskv-cluster.command" -}}
-- name: {{ .name }}
-  image: {{ include "paxoskv-cluster.image" .root }}
+- name: {{ .name | quote }}
+  image: {{ include "paxoskv-cluster.image" .root | quote }}
   {{- with (default dict .root.Values.spec.image).pullPolicy }}
-  imagePullPolicy: {{ . }}
+  imagePullPolicy: {{ . | quote }}
   {{- end }}
   args:
     {{- toYaml .args | nindent 4 }}

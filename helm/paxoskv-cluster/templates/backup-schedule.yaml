@@ -10,8 +10,8 @@
 apiVersion: paxoskv.dev/v1alpha1
 kind: PaxosKVBackupSchedule
 metadata:
-  name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ $name | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-cluster.labels" . | nindent 4 }}
 spec:

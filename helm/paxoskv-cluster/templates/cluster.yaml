@@ -2,8 +2,8 @@
 apiVersion: paxoskv.dev/v1alpha1
 kind: PaxosKVCluster
 metadata:
-  name: {{ include "paxoskv-cluster.name" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "paxoskv-cluster.name" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-cluster.labels" . | nindent 4 }}
   {{- with .Values.annotations }}

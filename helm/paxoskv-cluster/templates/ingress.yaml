@@ -9,8 +9,8 @@
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ include "paxoskv-cluster.name" $ }}-{{ $port }}
-  namespace: {{ $.Release.Namespace }}
+  name: {{ printf "%s-%s" (include "paxoskv-cluster.name" $) $port | quote }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-cluster.labels" $ | nindent 4 }}
   {{- with $ingress.annotations }}
@@ -19,7 +19,7 @@ metadata:
   {{- end }}
 spec:
   {{- with $ingress.className }}
-  ingressClassName: {{ . }}
+  ingressClassName: {{ . | quote }}
   {{- end }}
   {{- with $ingress.tls }}
   tls:
@@ -31,13 +31,13 @@ spec:
       http:
         paths:
           {{- range default $defaultPaths $host.paths }}
-          - path: {{ . }}
-            pathType: {{ default "Prefix" $ingress.pathType }}
+          - path: {{ . | quote }}
+            pathType: {{ default "Prefix" $ingress.pathType | quote }}
             backend:
               service:
-                name: {{ include "paxoskv-cluster.name" $ }}
+                name: {{ include "paxoskv-cluster.name" $ | quote }}
                 port:
-                  name: {{ $port }}
+                  name: {{ $port | quote }}
           {{- end }}
     {{- end }}
 {{- end }}

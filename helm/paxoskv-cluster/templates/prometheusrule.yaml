@@ -5,8 +5,8 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ $cluster }}-alerts
-  namespace: {{ .Release.Namespace }}
+  name: {{ printf "%s-alerts" $cluster | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-cluster.labels" . | nindent 4 }}
     {{- with .Values.prometheusRule.labels }}
@@ -15,7 +15,7 @@ metadata:
 spec:
   groups:
     {{- range $group := $file.spec.groups }}
-    - name: {{ $group.name }}-{{ $.Release.Namespace }}-{{ $cluster }}
+    - name: {{ printf "%s-%s-%s" $group.name $.Release.Namespace $cluster | quote }}
       rules:
         {{- range $rule := $group.rules }}
         {{- $expr := $rule.expr | replace "paxoskv_dev_cluster!=\"\"" $these }}

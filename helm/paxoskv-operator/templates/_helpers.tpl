@@ -20,7 +20,7 @@
 {{/* It cannot change. The network policies of the clusters select the operator by the first label. */}}
 {{- define "paxoskv-operator.deploymentSelector" -}}
 app.kubernetes.io/name: paxoskv-operator
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
 {{/* A dependency shares its release with other pods, such as those of a second copy of this chart. */}}
@@ -34,8 +34,8 @@ paxoskv.dev/operator: {{ include "paxoskv-operator.fullname" . | quote }}
 {{- define "paxoskv-operator.labels" -}}
 {{ include "paxoskv-operator.selector" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
+app.kubernetes.io/managed-by: {{ .Release.Service | quote }}
+helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | quote }}
 {{- with .Values.commonLabels }}
 {{ toYaml . }}
 {{- end }}
@@ -85,5 +85,5 @@ imagePullSecrets:
 {{/* These labels differ from the selector, so that it does not select the test pod. */}}
 {{- define "paxoskv-operator.testLabels" -}}
 app.kubernetes.io/name: paxoskv-operator-test
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}

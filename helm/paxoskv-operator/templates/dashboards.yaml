@@ -4,8 +4,8 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ include "paxoskv-operator.fullname" $ }}-{{ base $path | trimSuffix ".json" }}
-  namespace: {{ $.Release.Namespace }}
+  name: {{ printf "%s-%s" (include "paxoskv-operator.fullname" $) (base $path | trimSuffix ".json") | quote }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.labels" $ | nindent 4 }}
     {{- with $.Values.dashboards.labels }}

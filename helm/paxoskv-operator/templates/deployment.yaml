@@ -1,8 +1,8 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "paxoskv-operator.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
 spec:
@@ -21,13 +21,13 @@ spec:
       annotations:
         {{- merge dict (default dict .Values.podAnnotations) $evict | toYaml | nindent 8 }}
     spec:
-      serviceAccountName: {{ include "paxoskv-operator.serviceAccount" . }}
+      serviceAccountName: {{ include "paxoskv-operator.serviceAccount" . | quote }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       {{- with include "paxoskv-operator.pullSecrets" . }}
       {{- . | nindent 6 }}
       {{- end }}
       {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . }}
+      priorityClassName: {{ . | quote }}
       {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:
@@ -58,8 +58,8 @@ spec:
         {{- toYaml .Values.podSecurityContext | nindent 8 }}
       containers:
         - name: operator
-          image: {{ include "paxoskv-operator.image" . }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          image: {{ include "paxoskv-operator.image" . | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy | quote }}
           ports:
             - name: http
               containerPort: 8080
@@ -71,7 +71,7 @@ spec:
             - name: PAXOSKV_OPERATOR_IMAGE
               value: {{ include "paxoskv-operator.mirrored" (dict "root" . "image" .Values.nodeImage.repository) | quote }}
             - name: QUARKUS_LOG_LEVEL
-              value: {{ .Values.logLevel }}
+              value: {{ .Values.logLevel | quote }}
             {{- with .Values.watchNamespaces }}
             - name: QUARKUS_OPERATOR_SDK_NAMESPACES
               value: {{ join "," . | quote }}

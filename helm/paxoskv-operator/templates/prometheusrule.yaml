@@ -2,8 +2,8 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "paxoskv-operator.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
     {{- with .Values.prometheusRule.labels }}

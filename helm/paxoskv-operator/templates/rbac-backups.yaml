@@ -3,7 +3,7 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}-backups
+  name: {{ printf "%s-backups" (include "paxoskv-operator.fullname" .) | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
 rules:
@@ -18,15 +18,15 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}-backups
+  name: {{ printf "%s-backups" (include "paxoskv-operator.fullname" .) | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: {{ include "paxoskv-operator.fullname" . }}-backups
+  name: {{ printf "%s-backups" (include "paxoskv-operator.fullname" .) | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "paxoskv-operator.serviceAccount" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "paxoskv-operator.serviceAccount" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 {{- end }}

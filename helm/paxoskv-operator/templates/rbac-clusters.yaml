@@ -6,9 +6,9 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $prefix }}Role
 metadata:
-  name: {{ include "paxoskv-operator.fullname" $ }}-clusters
+  name: {{ printf "%s-clusters" (include "paxoskv-operator.fullname" $) | quote }}
   {{- with $namespace }}
-  namespace: {{ . }}
+  namespace: {{ . | quote }}
   {{- end }}
   labels:
     {{- include "paxoskv-operator.labels" $ | nindent 4 }}
@@ -18,19 +18,19 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $prefix }}RoleBinding
 metadata:
-  name: {{ include "paxoskv-operator.fullname" $ }}-clusters
+  name: {{ printf "%s-clusters" (include "paxoskv-operator.fullname" $) | quote }}
   {{- with $namespace }}
-  namespace: {{ . }}
+  namespace: {{ . | quote }}
   {{- end }}
   labels:
     {{- include "paxoskv-operator.labels" $ | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: {{ $prefix }}Role
-  name: {{ include "paxoskv-operator.fullname" $ }}-clusters
+  name: {{ printf "%s-clusters" (include "paxoskv-operator.fullname" $) | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "paxoskv-operator.serviceAccount" $ }}
-    namespace: {{ $.Release.Namespace }}
+    name: {{ include "paxoskv-operator.serviceAccount" $ | quote }}
+    namespace: {{ $.Release.Namespace | quote }}
 {{- end }}
 {{- end }}

@@ -3,8 +3,8 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}-lease
-  namespace: {{ .Release.Namespace }}
+  name: {{ printf "%s-lease" (include "paxoskv-operator.fullname" .) | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
 rules:
@@ -15,16 +15,16 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}-lease
-  namespace: {{ .Release.Namespace }}
+  name: {{ printf "%s-lease" (include "paxoskv-operator.fullname" .) | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: {{ include "paxoskv-operator.fullname" . }}-lease
+  name: {{ printf "%s-lease" (include "paxoskv-operator.fullname" .) | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "paxoskv-operator.serviceAccount" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "paxoskv-operator.serviceAccount" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 {{- end }}

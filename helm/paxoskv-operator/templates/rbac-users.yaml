@@ -3,7 +3,7 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}-view
+  name: {{ printf "%s-view" (include "paxoskv-operator.fullname" .) | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
     rbac.authorization.k8s.io/aggregate-to-view: "true"
@@ -21,7 +21,7 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}-edit
+  name: {{ printf "%s-edit" (include "paxoskv-operator.fullname" .) | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
     rbac.authorization.k8s.io/aggregate-to-edit: "true"

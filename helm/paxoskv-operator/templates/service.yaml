@@ -1,8 +1,8 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "paxoskv-operator.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
 spec:

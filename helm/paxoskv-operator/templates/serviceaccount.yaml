@@ -2,8 +2,8 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ include "paxoskv-operator.serviceAccount" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "paxoskv-operator.serviceAccount" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
   {{- with .Values.serviceAccount.annotations }}

@@ -2,8 +2,8 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "paxoskv-operator.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
     {{- with .Values.serviceMonitor.labels }}
@@ -18,6 +18,6 @@ spec:
   endpoints:
     - port: http
       path: /q/metrics
-      interval: {{ .Values.serviceMonitor.interval }}
-      scrapeTimeout: {{ .Values.serviceMonitor.scrapeTimeout }}
+      interval: {{ .Values.serviceMonitor.interval | quote }}
+      scrapeTimeout: {{ .Values.serviceMonitor.scrapeTimeout | quote }}
 {{- end }}

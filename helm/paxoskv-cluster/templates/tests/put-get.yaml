@@ -7,8 +7,8 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ include "paxoskv-cluster.name" . }}-test
-  namespace: {{ .Release.Namespace }}
+  name: {{ printf "%s-test" (include "paxoskv-cluster.name" .) | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- mergeOverwrite (dict "app.kubernetes.io/name" "paxoskv-cluster-test" "app.kubernetes.io/instance" .Release.Name) (deepCopy (default dict $common.labels)) (deepCopy (default dict $clients)) (deepCopy .Values.tests.labels) | toYaml | nindent 4 }}
   annotations:
@@ -32,7 +32,7 @@ spec:
   {{- with include "paxoskv-cluster.pullSecrets" . | fromJsonArray }}
   imagePullSecrets:
     {{- range . }}
-    - name: {{ . }}
+    - name: {{ . | quote }}
     {{- end }}
   {{- end }}
   {{- with pick $template "tolerations" "nodeSelector" "priorityClassName" }}
@@ -54,6 +54,6 @@ spec:
     {{- if $tls }}
     - name: tls
       secret:
-        secretName: {{ include "paxoskv-cluster.name" . }}-root-tls
+        secretName: {{ printf "%s-root-tls" (include "paxoskv-cluster.name" .) | quote }}
     {{- end }}
 {{- end }}

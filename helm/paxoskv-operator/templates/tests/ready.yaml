@@ -1,8 +1,8 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ include "paxoskv-operator.fullname" . }}-test
-  namespace: {{ .Release.Namespace }}
+  name: {{ printf "%s-test" (include "paxoskv-operator.fullname" .) | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "paxoskv-operator.testLabels" . | nindent 4 }}
   annotations:
@@ -29,7 +29,7 @@ spec:
   {{- end }}
   containers:
     - name: ready
-      image: {{ include "paxoskv-operator.mirrored" (dict "root" . "image" .Values.tests.image) }}
+      image: {{ include "paxoskv-operator.mirrored" (dict "root" . "image" .Values.tests.image) | quote }}
       command: [wget, -q, -T, "10", -O, "-", "http://{{ include "paxoskv-operator.fullname" . }}.{{ .Release.Namespace }}.svc:8080/q/health/ready"]
       resources:
         requests: {cpu: 10m, memory: 16Mi}

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -70,6 +71,39 @@ class ChartValuesTest {
         List<JsonNode> objects = chart.template("demo", "shop", values);
         assertThat(objects).isNotEmpty();
         ObjectChecks.check(objects);
+    }
+
+    /** YAML reads these texts as numbers, booleans or comments, unless they are quoted. */
+    @ParameterizedTest
+    @MethodSource("accepted")
+    void keepsNamesAsText(Chart chart, String file) throws IOException {
+        String values = Files.readString(CASES.resolve(chart.name()).resolve(file));
+        List<JsonNode> objects = chart.template("false", "2024", values);
+        assertThat(objects)
+                .filteredOn(object -> !Manifests.kind(object).equals("CustomResourceDefinition"))
+                .flatMap(object -> Stream.of("name", "namespace", "app.kubernetes.io/instance")
+                        .flatMap(field -> object.findValues(field).stream())
+                        .toList())
+                .isNotEmpty()
+                .allMatch(JsonNode::isTextual);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        paxoskv-operator | watchNamespaces: ['007']                                                  | namespace          | 007
+        paxoskv-operator | serviceAccount: {name: '7'}                                               | serviceAccountName | 7
+        paxoskv-operator | priorityClassName: '1000'                                                 | priorityClassName  | 1000
+        paxoskv-operator | fullnameOverride: 'true'                                                  | name               | true
+        paxoskv-cluster  | imagePullSecrets: [{name: '1'}]                                           | name               | 1
+        paxoskv-cluster  | ingress: {http: {enabled: true, className: '1', hosts: [{host: a}]}}      | ingressClassName   | 1
+        paxoskv-cluster  | ingress: {http: {enabled: true, hosts: [{host: a, paths: ['/kv/a #b']}]}} | path               | /kv/a #b
+        """)
+    void keepsValuesAsText(String chart, String values, String field, String text) {
+        assertThat(render(new Chart(chart), values))
+                .flatMap(object -> object.findValues(field))
+                .filteredOn(value -> value.asText().equals(text))
+                .isNotEmpty()
+                .allMatch(JsonNode::isTextual);
     }
 
     /** Helm passes the value of a parent's {@code condition: CHART.enabled} to the chart. */
