@@ -12,7 +12,8 @@
 {{- /* Bitnami's volumes have etcd's files in data/. A member stops when it finds them, instead of serving an empty store. */}}
 - --data-dir=/var/lib/paxoskv/data
 - --listen-client-urls={{ $client }}://0.0.0.0:2379
-- --listen-peer-urls={{ $peer }}://0.0.0.0:2380
+{{- /* The password does not protect the peer port, and a single member has no peers. */}}
+- --listen-peer-urls={{ $peer }}://{{ eq (len $members) 1 | ternary "127.0.0.1" "0.0.0.0" }}:2380
 - --listen-metrics-urls=http://0.0.0.0:2381
 - --advertise-client-urls={{ $client }}://$(POD_NAME).{{ $domain }}:2379
 - --initial-advertise-peer-urls={{ $peer }}://$(POD_NAME).{{ $domain }}:2380
@@ -53,6 +54,13 @@
     fieldRef: {fieldPath: metadata.name}
 {{- /* A pod with a new volume must keep running until an administrator adds it. */}}
 - {name: PAXOSKV_CLUSTER_EXIT_WHEN_EXCLUDED, value: "false"}
+{{- /* Without TLS and a login, REST answers only to known host names. */}}
+{{- $listed := regexMatch "ALLOWED_HOSTS|HOST_WHITELIST" (toJson .Values.extraEnvVars) }}
+{{- if not (or $tls.secureTransport .Values.auth.rbac.create $listed) }}
+{{- $service := printf "%s.%s" (include "paxoskv-etcd.fullname" .) .Release.Namespace }}
+- name: PAXOSKV_REST_ALLOWED_HOSTS
+  value: {{ printf "%s,%s.svc.%s" $service $service .Values.clusterDomain | quote }}
+{{- end }}
 {{- /* The others are for `kubectl exec POD -- paxoskv`. */}}
 - name: PAXOSKV_ENDPOINTS
   value: {{ include "paxoskv-etcd.scheme" $tls }}://$(POD_NAME).{{ include "paxoskv-etcd.domain" . }}:2379

@@ -39,6 +39,29 @@ class EtcdChartTest {
     }
 
     @Test
+    void opensThePeerPortOnlyIfThereArePeers() {
+        assertThat(flags(render(""))).contains("--listen-peer-urls=http://127.0.0.1:2380");
+        assertThat(flags(render("replicaCount: 3"))).contains("--listen-peer-urls=http://0.0.0.0:2380");
+    }
+
+    @Test
+    void restWithoutALoginAnswersToTheNamesOfTheService() {
+        String open = "auth: {rbac: {create: false}}\nclusterDomain: example.org\n";
+        String own = "extraEnvVars: [{name: PAXOSKV_REST_ALLOWED_HOSTS, value: kv.example.org}]";
+        assertThat(restHosts(open)).containsExactly("demo-etcd.shop,demo-etcd.shop.svc.example.org");
+        assertThat(restHosts(open + own)).containsExactly("kv.example.org");
+    }
+
+    private static List<String> restHosts(String values) {
+        return members(Chart.ETCD.template("demo", "shop", values))
+                .findPath("env")
+                .valueStream()
+                .filter(variable -> variable.path("name").asText().equals("PAXOSKV_REST_ALLOWED_HOSTS"))
+                .map(variable -> variable.path("value").asText())
+                .toList();
+    }
+
+    @Test
     void aPodIsReadyOnlyWhenItsClientPortServesRest() throws IOException {
         assertThat(members(everything()).findPath("readinessProbe").path("httpGet"))
                 .isEqualTo(Manifests.values("{path: /q/health/ready, port: client, scheme: HTTPS}"));
