@@ -34,9 +34,10 @@ public record ScheduleObservation(
      * A backup of the schedule.
      *
      * @param due the scheduled time
+     * @param clusterId the cluster whose data it has; null if that is unknown
      * @param terminating whether the backup is being deleted
      */
-    public record BackupView(String name, String uid, Instant due, State state, boolean terminating) {
+    public record BackupView(String name, String uid, Instant due, State state, @Nullable String clusterId, boolean terminating) {
 
         /** The state of a backup. */
         public enum State {

@@ -8,6 +8,7 @@ import dev.paxoskv.operator.backup.ScheduleObservation.BackupView;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
  * Decides on the next action for a schedule: it starts due backups first, and then deletes expired ones.
  *
  * <p>After missed times, the operator creates only the latest backup. It starts no backup while another one of the schedule
- * is active. It never deletes the newest successful backup, regardless of its age.
+ * is active. It never deletes the newest successful backup of a cluster id, because the later backups of a cluster that
+ * was created again, or restored, may lack its data.
  */
 public final class SchedulePlanner {
 
@@ -53,13 +55,18 @@ public final class SchedulePlanner {
     private static Optional<ScheduleAction> expired(ScheduleObservation seen) {
         List<BackupView> saved = inState(seen, BackupView.State.SAVED).toList();
         Stream<ScheduleAction> old = IntStream.range(1, saved.size())
-                .filter(index -> isExpired(seen, index, saved.get(index)))
+                .filter(index -> isExpired(seen, index, saved.get(index)) && hasSuccessor(saved, index))
                 .mapToObj(saved::get)
                 .map(backup -> new Delete(backup.name(), backup.uid(), "the retention keeps only newer ones"));
         Stream<ScheduleAction> failed = inState(seen, BackupView.State.FAILED)
                 .skip(seen.keepFailed())
                 .map(backup -> new Delete(backup.name(), backup.uid(), "the retention keeps only newer failed ones"));
         return Stream.concat(old, failed).findFirst();
+    }
+
+    private static boolean hasSuccessor(List<BackupView> newestFirst, int index) {
+        String cluster = newestFirst.get(index).clusterId();
+        return newestFirst.subList(0, index).stream().anyMatch(newer -> Objects.equals(newer.clusterId(), cluster));
     }
 
     private static boolean isExpired(ScheduleObservation seen, int index, BackupView backup) {

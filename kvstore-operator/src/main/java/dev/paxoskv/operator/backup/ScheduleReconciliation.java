@@ -173,6 +173,7 @@ public final class ScheduleReconciliation {
                 backup.getMetadata().getUid(),
                 due(backup),
                 state,
+                backup.getStatus() == null ? null : backup.getStatus().clusterId(),
                 backup.getMetadata().getDeletionTimestamp() != null);
     }
 

@@ -41,7 +41,11 @@ class SchedulePlannerTest {
     }
 
     private static BackupView backup(int day, State state) {
-        return new BackupView("b-" + day, "uid-" + day, at(day, 2), state, false);
+        return backup(day, state, "a");
+    }
+
+    private static BackupView backup(int day, State state, @Nullable String clusterId) {
+        return new BackupView("b-" + day, "uid-" + day, at(day, 2), state, clusterId, false);
     }
 
     private static ScheduleObservation seen(Instant now, Instant since, List<BackupView> backups) {
@@ -94,6 +98,20 @@ class SchedulePlannerTest {
         }
         assertThat(deleted).containsExactlyInAnyOrder("b-0", "b-2", "b-1", "b-3");
         assertThat(left).extracting(BackupView::name).containsExactly("b-4", "b-5");
+    }
+
+    @Test
+    void keepsNewestBackupOfEachCluster() {
+        List<BackupView> left = new ArrayList<>(IntStream.range(0, 8)
+                .mapToObj(day -> backup(day, State.SAVED, day < 3 ? "lost" : "empty"))
+                .toList());
+        left.add(backup(8, State.SAVED, null));
+        while (SchedulePlanner.decide(new ScheduleObservation(
+                        at(100, 0), at(100, 0), false, nightly(), null, 1, Duration.ofDays(1), 1, left))
+                instanceof Delete delete) {
+            boolean _ = left.removeIf(backup -> backup.name().equals(delete.name()));
+        }
+        assertThat(left).extracting(BackupView::name).containsExactly("b-2", "b-7", "b-8");
     }
 
     @Test

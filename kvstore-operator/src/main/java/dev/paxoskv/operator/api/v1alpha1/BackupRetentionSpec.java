@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** Which backups of a schedule the operator keeps. It always keeps the newest successful one. */
+/** Which backups of a schedule the operator keeps. It always keeps the newest successful one of each cluster id. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = "has(self.count) || has(self.age)", message = "retention needs a count, an age, or both")
 public record BackupRetentionSpec(
