@@ -2,6 +2,7 @@ package dev.paxoskv.operator;
 
 import dev.paxoskv.client.internal.input.Spelling;
 import io.quarkus.runtime.StartupEvent;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -35,21 +36,26 @@ final class SettingsCheck {
         check(System.getenv()).forEach(LOG::warn);
     }
 
-    /** Returns a warning for each unknown variable, and for each duration without a unit. */
+    /**
+     * Returns a warning for each unknown variable that resembles no setting.
+     *
+     * @throws ConfigurationException for a misspelled name, or a duration without a unit
+     */
     static List<String> check(Map<String, String> environment) {
         List<String> warnings = new ArrayList<>();
         new TreeMap<>(environment).forEach((name, value) -> {
             Class<?> type = TYPES.get(name);
             if (type == Duration.class && WITHOUT_UNIT.matcher(value.strip()).matches()) {
-                warnings.add(name + " has no unit, and is read as " + value.strip() + " seconds");
+                throw new ConfigurationException(name + " has no unit: write a duration such as " + value.strip()
+                        + "s or " + value.strip() + "h");
             }
             if (type == null
                     && name.startsWith(PREFIX)
                     && !OF_OTHERS.matcher(name).matches()) {
-                warnings.add(name + " is not a setting, and is ignored"
-                        + Spelling.closest(name, TYPES.keySet())
-                                .map(setting -> "; did you mean " + setting + "?")
-                                .orElse(""));
+                Spelling.closest(name, TYPES.keySet()).ifPresent(setting -> {
+                    throw new ConfigurationException(name + " is not a setting; did you mean " + setting + "?");
+                });
+                warnings.add(name + " is not a setting, and is ignored");
             }
         });
         return warnings;

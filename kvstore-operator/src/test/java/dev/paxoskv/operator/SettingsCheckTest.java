@@ -1,6 +1,7 @@
 package dev.paxoskv.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,11 +32,9 @@ class SettingsCheckTest {
         "IMA, IMAGE",
         "NOD_TIMOUT, NODE_TIMEOUT"
     })
-    void suggestsTheNameForANearMiss(String typed, String intended) {
-        assertThat(SettingsCheck.check(Map.of("PAXOSKV_OPERATOR_" + typed, "5s")))
-                .singleElement()
-                .asString()
-                .endsWith("did you mean PAXOSKV_OPERATOR_" + intended + "?");
+    void refusesANearMiss(String typed, String intended) {
+        assertThatThrownBy(() -> SettingsCheck.check(Map.of("PAXOSKV_OPERATOR_" + typed, "5s")))
+                .hasMessageEndingWith("did you mean PAXOSKV_OPERATOR_" + intended + "?");
     }
 
     @Test
@@ -45,8 +44,8 @@ class SettingsCheckTest {
     }
 
     @Test
-    void saysHowItReadsADurationWithoutAUnit() {
-        assertThat(SettingsCheck.check(Map.of("PAXOSKV_OPERATOR_AUTHORITY_OVERLAP", "24")))
-                .containsExactly("PAXOSKV_OPERATOR_AUTHORITY_OVERLAP has no unit, and is read as 24 seconds");
+    void refusesADurationWithoutAUnit() {
+        assertThatThrownBy(() -> SettingsCheck.check(Map.of("PAXOSKV_OPERATOR_AUTHORITY_OVERLAP", "24")))
+                .hasMessageContainingAll("PAXOSKV_OPERATOR_AUTHORITY_OVERLAP has no unit", "24h");
     }
 }

@@ -112,8 +112,8 @@ public final class MemberEnvironment {
     }
 
     /**
-     * A copy of etcd answers to any host name by default, as etcd does. Without a certificate, other members do not know the
-     * short name of their Service for other namespaces.
+     * A copy of etcd answers to any host name by default, as etcd does, but not with REST in plain text. Without a
+     * certificate, other members do not know the short name of their Service for other namespaces.
      */
     private Map<String, String> config() {
         Map<String, String> config = MemberSettings.passed(spec);
@@ -123,14 +123,24 @@ public final class MemberEnvironment {
                 && !config.containsKey(key)
                 && named(extra(), "PAXOSKV_ALLOWED_HOSTS").isEmpty()) {
             config.put(key, "*");
+            if (tls != TlsStage.REQUIRED && !isSet("rest-allowed-hosts")) {
+                config.put("rest-allowed-hosts", name + "." + NAMESPACE);
+            }
         } else if (tls == TlsStage.OFF) {
             config.merge(key, name + "." + NAMESPACE, (given, own) -> given.isBlank() ? own : given + "," + own);
         }
         if (gated) {
             config.remove("login-required"); // the same variable
             config.put("login.required", "true");
+        } else if (tls != TlsStage.OFF && !isSet("login.required") && !isSet("login.root-password-file")) {
+            // The default of a node with TLS would turn away the clients of a cluster without authentication.
+            config.put("login.required", "false");
         }
         return config;
+    }
+
+    private boolean isSet(String setting) {
+        return MemberSettings.value(spec, setting).isPresent();
     }
 
     /** The spelling of the key for the allowed hosts that takes effect. */

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberSet {
 
     /** Increase this when {@link MemberPod} renders the same spec differently, also if a setting is added. */
-    private static final String RENDERING = "9";
+    private static final String RENDERING = "10";
 
     /** The fields of the spec that the template depends on. In addition, {@link #podSpec} adds whether TLS is enabled. */
     private static final List<String> POD_FIELDS = List.of(

@@ -76,12 +76,35 @@ public final class MemberSettings {
 
     /** The value of a boolean setting in any spelling, as the node reads it; empty if the spec does not set it. */
     public static Optional<Boolean> flag(PaxosKVClusterSpec spec, String name) {
+        return configured(spec, name).map(value -> TRUE.matcher(value.strip()).matches());
+    }
+
+    /** The value of a setting, also from {@code spec.podTemplate.env}. One from another object is {@code $(VARIABLE)}. */
+    static Optional<String> value(PaxosKVClusterSpec spec, String name) {
+        return configured(spec, name)
+                .or(() -> variables(spec).stream()
+                        .filter(given -> given.getName().equals(variable(name)))
+                        .map(given -> given.getValueFrom() == null
+                                ? Objects.requireNonNullElse(given.getValue(), "")
+                                : "$(" + given.getName() + ")")
+                        .findFirst());
+    }
+
+    private static Optional<String> configured(PaxosKVClusterSpec spec, String name) {
         return property(spec, name)
                 .or(() -> given(spec).entrySet().stream()
                         .filter(entry -> variable(entry.getKey()).equals(variable(name)))
                         .map(Map.Entry::getValue)
-                        .findFirst())
-                .map(value -> TRUE.matcher(value.strip()).matches());
+                        .findFirst());
+    }
+
+    /** The names of the settings that the node reads, sorted. */
+    static List<String> ofNode() {
+        return BY_VARIABLE.values().stream()
+                .filter(setting -> setting.reader() == Reader.NODE)
+                .map(Setting::name)
+                .sorted()
+                .toList();
     }
 
     /** The value that {@code spec.jvmOptions} gives to a setting. The node prefers it to the value in {@code spec.config}. */
@@ -137,13 +160,16 @@ public final class MemberSettings {
         return new TreeMap<>(Objects.requireNonNullElse(spec.config(), Map.<String, String>of()));
     }
 
-    private static Set<String> referenced(PaxosKVClusterSpec spec) {
+    private static List<EnvVar> variables(PaxosKVClusterSpec spec) {
         PodTemplateSpec pod = Objects.requireNonNullElse(spec.podTemplate(), PodTemplateSpec.NONE);
+        return Objects.requireNonNullElse(pod.env(), List.of());
+    }
+
+    private static Set<String> referenced(PaxosKVClusterSpec spec) {
         return Stream.of(
                         given(spec).values().stream(),
                         Objects.requireNonNullElse(spec.jvmOptions(), List.<String>of()).stream(),
-                        Objects.requireNonNullElse(pod.env(), List.<EnvVar>of()).stream()
-                                .map(EnvVar::getValue))
+                        variables(spec).stream().map(EnvVar::getValue))
                 .flatMap(values -> values)
                 .filter(Objects::nonNull)
                 .flatMap(value -> REFERENCE.matcher(value).results())

@@ -9,6 +9,7 @@ import dev.paxoskv.operator.api.v1alpha1.RecoverySpec;
 import dev.paxoskv.operator.api.v1alpha1.StorageSpec;
 import dev.paxoskv.operator.api.v1alpha1.TlsSpec;
 import dev.paxoskv.operator.api.v1alpha1.UpdateStrategySpec;
+import dev.paxoskv.operator.dependent.Protections;
 import dev.paxoskv.operator.plan.ClaimClass;
 import dev.paxoskv.operator.plan.Intent;
 import dev.paxoskv.operator.plan.Setbacks;
@@ -20,6 +21,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +126,10 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
             return new Rejection(
                     "UsersFollowEtcd",
                     "the cluster has the users of etcd: remove spec.auth until the condition TakenOver is true");
+        }
+        Optional<String> unprotected = Protections.problem(cluster);
+        if (unprotected.isPresent()) {
+            return new Rejection("UnsafeSetting", unprotected.get());
         }
         String running = status.version();
         return running == null ? null : VersionSkew.rejection(running, spec.version());

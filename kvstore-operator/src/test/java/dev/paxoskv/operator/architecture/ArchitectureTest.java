@@ -38,7 +38,7 @@ class ArchitectureTest {
             Map.entry("admin", Set.of(".")),
             Map.entry("placement", Set.of(".", "api.v1alpha1", "admin", "observe")),
             Map.entry("job", Set.of(".")),
-            Map.entry("observe", Set.of(".", "api.v1alpha1", "admin", "plan", "job")),
+            Map.entry("observe", Set.of(".", "api.v1alpha1", "admin", "plan", "dependent", "job")),
             Map.entry("dependent", Set.of(".", "api.v1alpha1", "plan", "job")),
             Map.entry("act", Set.of(".", "api.v1alpha1", "admin", "plan", "observe", "dependent", "job")),
             Map.entry(

@@ -205,6 +205,36 @@ class MemberPodTest {
         assertThat(allowedHosts(follow + inVariable)).containsExactly("b.example.org");
     }
 
+    @Test
+    void aCopyOfEtcdLimitsTheNamesForRestInPlainText() {
+        String follow = "bootstrap: {follow: {statefulSet: etcd, services: [etcd]}}\n";
+        String hosts = "PAXOSKV_REST_ALLOWED_HOSTS";
+        String own = "podTemplate: {env: [{name: " + hosts + ", value: a.example.org}]}";
+
+        assertThat(variable(pod(follow, PLAIN, TlsStage.OPTIONAL), hosts)).containsExactly("demo.$(POD_NAMESPACE)");
+        assertThat(variable(pod(follow + own, PLAIN, TlsStage.OPTIONAL), hosts)).containsExactly("a.example.org");
+        assertThat(variable(pod(follow + "config: {allowed-hosts: '*'}", PLAIN, TlsStage.OPTIONAL), hosts))
+                .isEmpty();
+        assertThat(variable(pod(follow, PLAIN, TlsStage.REQUIRED), hosts)).isEmpty();
+    }
+
+    @Test
+    void membersWithoutTheGateServeWithoutALoginUnlessTheSpecRequiresOne() {
+        MemberOptions open = new MemberOptions(TlsStage.REQUIRED, ClientChecks.NONE, true);
+
+        assertThat(loginRequired("", open.withGate())).containsExactly("true");
+        assertThat(loginRequired("", open)).containsExactly("false");
+        assertThat(loginRequired("config: {login-required: 'true'}", open)).containsExactly("true");
+        assertThat(loginRequired("podTemplate: {env: [{name: PAXOSKV_LOGIN_REQUIRED, value: 'true'}]}", open))
+                .containsExactly("true");
+        assertThat(loginRequired("config: {login.root-password-file: /etc/root}", open))
+                .isEmpty();
+    }
+
+    private static List<String> loginRequired(String more, MemberOptions options) {
+        return variable(template(more, PLAIN, options).getSpec(), "PAXOSKV_LOGIN_REQUIRED");
+    }
+
     private static List<String> allowedHosts(String more) {
         return variable(pod(more, PLAIN, TlsStage.REQUIRED), "PAXOSKV_ALLOWED_HOSTS");
     }

@@ -26,9 +26,13 @@ class IgnoredFieldsScenarioTest {
         assertThat(world.kubelet.pods()).noneMatch(pod -> pod.toString().contains("ALPAH"));
         List<String> pods = world.podUids();
 
-        world.patch("{\"spec\":{\"config\":{\"compaction.retension\":\"24h\"}}}");
+        world.patch("{\"spec\":{\"config\":{\"request-timeuot\":\"9s\"}}}");
         world.until("another event", () -> world.events("FieldsIgnored").size() == 2);
         assertThat(world.events("FieldsIgnored")).extracting(Event::getType).containsOnly("Warning");
+        assertThat(world.condition("SpecAccepted").orElseThrow().getMessage()).contains("request-timeout");
+
+        world.patch("{\"spec\":{\"config\":{\"compaction.retension\":\"24h\",\"alpha\":\"9\"}}}");
+        world.until("the rejection", () -> world.has("SpecAccepted", "False", "UnsafeSetting"));
         assertThat(world.condition("SpecAccepted").orElseThrow().getMessage()).contains("compaction.retention");
 
         world.patch("{\"spec\":{\"config\":null}}");

@@ -51,7 +51,7 @@ class IgnoredFieldsTest {
         Disabled    | tls: {crlSecret: c, clientCaSecret: c, clusterDomain: d}  | tls.clusterDomain tls.clientCaSecret tls.crlSecret
         Secret      | tls: {clusterDomain: d}, bootstrap: {follow: {statefulSet: etcd, services: [etcd]}} | ""
         Disabled    | tls: {allowPlaintext: true, clientCertAuth: false}        | ""
-        SelfManaged | service: {type: NodePort, loadBalancerSourceRanges: [r]}  | service.loadBalancerSourceRanges
+        SelfManaged | service: {type: ClusterIP, loadBalancerSourceRanges: [r]} | service.loadBalancerSourceRanges
         SelfManaged | service: {type: LoadBalancer, loadBalancerClass: c}       | ""
         SelfManaged | networkPolicy: {enabled: false, clients: {}, egress: {}}  | networkPolicy.clients networkPolicy.egress
         SelfManaged | networkPolicy: {egress: {enabled: false, rules: [{}]}}    | networkPolicy.egress.rules
@@ -73,10 +73,10 @@ class IgnoredFieldsTest {
 
     @Test
     void saysWhatHappensToAnUnknownKey() {
-        String config = "config: {compaction.retension: 24h}";
+        String config = "config: {request-timeuot: 9s}";
         assertThat(warning(BuildVersion.VERSION, Mode.SelfManaged, config))
-                .isEqualTo("spec.config.compaction.retension is ignored, because it is not a setting"
-                        + " (the nearest setting is compaction.retention)");
+                .isEqualTo("spec.config.request-timeuot is ignored, because it is not a setting"
+                        + " (the nearest setting is request-timeout)");
         assertThat(warning("99.0.0", Mode.SelfManaged, config)).contains("is passed on unchecked");
         assertThat(warning(BuildVersion.VERSION, Mode.SelfManaged, "config: {quarkus.log.level: DEBUG}"))
                 .contains("spec.podTemplate.env");
