@@ -1,4 +1,4 @@
-# The operator reads the zones of nodes, and whether the node of a local volume still exists.
+# The operator reads the zones of nodes, the reclaim policy of volumes, and whether the node of a local volume still exists.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

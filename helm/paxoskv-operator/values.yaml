@@ -40,7 +40,7 @@ crds:
 rbac:
   # Creates roles and bindings. With false, create those in deploy/rbac yourself.
   create: true
-  # Lets the operator see nodes and persistent volumes, for zones and spec.replacement.policy Auto.
+  # Lets the operator see nodes and persistent volumes, for zones, spec.replacement.policy Auto and changes of the storage class.
   nodes: true
   # Adds the resources to the roles view, edit and admin that Kubernetes has.
   aggregate: true

@@ -630,6 +630,9 @@ spec:
               cutover:
                 description: "A request to stop the etcd of bootstrap.follow, and to take over its Services. Removing it aborts the cut-over until etcd is retired."
                 properties:
+                  assumeClientsWork:
+                    description: "Cut over although a member seems to reject etcd's clients, or has lower request limits than they have used. If the clients do fail, they can write to neither store."
+                    type: boolean
                   assumeFenced:
                     description: "Go live although no job watched the fence until etcd stopped. If somebody disarmed its alarm, its last writes are lost."
                     type: boolean
@@ -1627,7 +1630,7 @@ spec:
                     pattern: "^[0-9]{1,18}$"
                     type: string
                   deleteOtherVolumes:
-                    description: "Deletes the volumes of the other members when the survivor serves clients, so that new members can join."
+                    description: "Deletes the volumes of the other members, except excluded ones, so that new members can join. Set it when the survivor serves clients: until then, the operator removes it."
                     type: boolean
                   requestedAt:
                     description: The time of the request (RFC 3339). A request expires after 15 minutes.
@@ -1750,7 +1753,7 @@ spec:
                     - message: "size must be a quantity of at least 256Mi, for example 20Gi"
                       rule: isQuantity(self) && quantity(self).compareTo(quantity('256Mi')) >= 0
                   storageClassName:
-                    description: "The storage class. The default is that of the Kubernetes cluster. If you name another one, the operator replaces one member at a time and deletes its old claim. That needs three members or more."
+                    description: "The storage class. The default is that of the Kubernetes cluster. If you name another one, the operator replaces one member at a time and deletes its old claim. That needs three members or more, and with the deletionPolicy Retain, volumes whose reclaim policy is Retain."
                     maxLength: 253
                     type: string
                 required:

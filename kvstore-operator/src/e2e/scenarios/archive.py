@@ -17,9 +17,9 @@ def archiver_nodes(store: Store) -> set[str]:
     return {pod["spec"]["nodeName"] for pod in archivers(store)}
 
 
-def undo(store: Store, *arguments: str, backup: str = "") -> str:
+def undo(store: Store, *arguments: str, backup: str = "", check: bool = True) -> str:
     source = ("--backup", backup) if backup else ()
-    return store.kube.run(ROOT / "deploy/undo", "-n", store.kube.namespace, *source, "demo", *arguments)
+    return store.kube.run(ROOT / "deploy/undo", "-n", store.kube.namespace, *source, "demo", *arguments, check=check)
 
 
 def await_archive_of_now(store: Store) -> None:
@@ -99,7 +99,8 @@ def undo_from_backup(store: Store, name: str, destination: Json) -> None:
     store.paxoskv("del", tax)
     store.paxoskv("compact", store.paxoskv("put", later, "stays", "-o", "raw"))
     expect(undo(store, "get", tax, backup=name).strip() == "19", "the backup has the key")
-    undo(store, "revert", "--prefix", f"{name}/", "--only-deleted", "--yes", backup=name)
+    # It exits with 4, because the revisions between the backup and the compaction are gone.
+    undo(store, "revert", "--prefix", f"{name}/", "--only-deleted", "--yes", backup=name, check=False)
     expect(store.paxoskv("get", tax) == "19", "the deleted key is back")
     expect(store.paxoskv("get", later) == "stays", "the later write has stayed")
     kube("delete", f"pkvb/{name}")

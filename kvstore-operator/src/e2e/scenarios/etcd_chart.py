@@ -197,7 +197,7 @@ def recover_from_first_volume(release: Release) -> None:
     kube("scale", SET, "--replicas=0")
     kube.until("no pod is left", lambda: not kube.items("pods"))
     kube("delete", "pvc", f"data-{NAME}-1", f"data-{NAME}-2")
-    options = ("--data-dir=/volume/data", "--keep-members", f"--acknowledge-data-loss={cluster}")
+    options = ("--data-dir=/volume/data", "--keep-members", "--assume-stopped", f"--acknowledge-data-loss={cluster}")
     release.run_on_first_claim(image, 10001, "paxoskv", "recover", *options)
     kube.until("the recovery has ended", lambda: kube.get("pod/tool")["status"]["phase"] in ("Succeeded", "Failed"))
     expect(kube.get("pod/tool")["status"]["phase"] == "Succeeded", f"it has succeeded: {kube('logs', 'tool')}")

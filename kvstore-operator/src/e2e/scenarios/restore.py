@@ -91,7 +91,8 @@ def make_independent(copy: Store) -> None:
         "acknowledgeDataLoss": claim["metadata"]["annotations"]["paxoskv.dev/cluster-id"],
         "configEpoch": "0",
         "requestedAt": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
-        "deleteOtherVolumes": True,
     }
     copy.change(recovery=request)
+    copy.await_condition("Degraded", "OldVolumes")
+    copy.change(recovery={"deleteOtherVolumes": True})
     copy.await_ready()

@@ -76,6 +76,9 @@ public final class Names {
     /** The label of a Kubernetes node that names its zone. */
     public static final String ZONE = "topology.kubernetes.io/zone";
 
+    /** The component label of the jobs of a recovery. */
+    public static final String RECOVERY = "recovery";
+
     private Names() {}
 
     public static Map<String, String> labels(String cluster) {

@@ -9,6 +9,8 @@ import dev.paxoskv.operator.job.CommandJob;
 import dev.paxoskv.operator.job.CommandJob.Mount;
 import dev.paxoskv.operator.job.PodDefaults;
 import dev.paxoskv.operator.plan.Action;
+import dev.paxoskv.operator.plan.ClusterObservation;
+import dev.paxoskv.operator.plan.TlsStage;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,6 +30,9 @@ final class RecoveryChanges {
     /** Long enough to detach a volume from a node that is off. */
     private static final long READ_TIMEOUT_SECONDS = 600;
 
+    private static final String REPLACES = "PAXOSKV_REPLACES";
+    private static final String NO_CLUSTER = "none";
+
     private final KubernetesClient client;
     private final PaxosKVCluster cluster;
     private final OwnerReference owner;
@@ -43,11 +48,19 @@ final class RecoveryChanges {
     }
 
     Outcome clear() {
+        return patchRequest(null);
+    }
+
+    Outcome clearVolumeDeletion() {
+        return patchRequest(Collections.singletonMap("deleteOtherVolumes", null));
+    }
+
+    private Outcome patchRequest(@Nullable Object request) {
         Map<String, Object> patch = Map.of(
                 "metadata",
                 Map.of("resourceVersion", cluster.getMetadata().getResourceVersion()),
                 "spec",
-                Collections.singletonMap("recovery", null));
+                Collections.singletonMap("recovery", request));
         client.resources(PaxosKVCluster.class)
                 .inNamespace(namespace)
                 .withName(name)
@@ -55,31 +68,30 @@ final class RecoveryChanges {
         return Outcome.done();
     }
 
+    /** The job replaces no cluster, so it asks no member. */
     Outcome read(Action.ReadVolume change, PodDefaults defaults) {
         return create(
                 Names.reading(name, change.newClusterId(), change.ordinal()),
                 change.ordinal(),
                 defaults,
                 READ_TIMEOUT_SECONDS,
-                Access.NONE,
+                Access.NONE.withVariable(REPLACES, NO_CLUSTER),
                 List.of("recover", "--data-dir", MemberPod.DATA, "--dry-run", "--result-file", CommandJob.RESULT_FILE));
     }
 
     /**
      * Passes the id of the new cluster, so that a pod that runs again after a success changes nothing, and the addresses,
      * because a copied volume has those of another namespace.
-     *
-     * @param isCopy whether the old cluster continues in another namespace, so that the new one does not replace it
      */
-    Outcome convert(Action.RunRecovery change, boolean isCopy, PodDefaults defaults) {
+    Outcome convert(Action.RunRecovery change, ClusterObservation seen, PodDefaults defaults) {
         String host = Names.host(name, change.survivor(), namespace);
         return create(
                 Names.recovery(name, change.newClusterId()),
                 change.survivor(),
                 defaults,
                 null,
-                // not an option, which older images would reject
-                Access.NONE.withVariable("PAXOSKV_REPLACES", isCopy ? "none" : change.oldClusterId()),
+                // The original of a copy continues in another namespace.
+                seen.isCopy() ? Access.NONE.withVariable(REPLACES, NO_CLUSTER) : replacing(change.oldClusterId(), seen),
                 List.of(
                         "recover",
                         "--data-dir",
@@ -94,6 +106,20 @@ final class RecoveryChanges {
                         change.oldClusterId(),
                         "--cluster-id",
                         change.newClusterId()));
+    }
+
+    /**
+     * Lets the job ask the old members, and fail if one answers. Their names do not resolve while they have no pods, which the
+     * planner has observed. These are variables, because older images would reject options.
+     */
+    private Access replacing(String oldClusterId, ClusterObservation seen) {
+        Access access = Access.NONE.withVariable(REPLACES, oldClusterId).withVariable("PAXOSKV_ASSUME_STOPPED", "true");
+        return seen.set() == null || seen.set().tls() == TlsStage.OFF
+                ? access
+                : access.withLogin(Names.nodeTls(name))
+                        .withVariable("PAXOSKV_TLS_CERT_FILE", Access.LOGIN_PATH + "/tls.crt")
+                        .withVariable("PAXOSKV_TLS_KEY_FILE", Access.LOGIN_PATH + "/tls.key")
+                        .withVariable("PAXOSKV_TLS_CA_FILE", Access.LOGIN_PATH + "/ca.crt");
     }
 
     /** Creates a job. The API server rejects a second one with the same name. */
@@ -112,7 +138,7 @@ final class RecoveryChanges {
                 .resource(new CommandJob(
                                 job,
                                 namespace,
-                                "recovery",
+                                Names.RECOVERY,
                                 name,
                                 owner,
                                 member.runner(),

@@ -62,7 +62,7 @@ final class EgressPolicy extends OwnedObject<NetworkPolicy> {
                 .build();
     }
 
-    /** {@link PeerPolicy} keeps the jobs from the peer port. */
+    /** {@link PeerPolicy} keeps the jobs from the peer port, except those of a recovery. */
     private static NetworkPolicyEgressRule toMembers(String cluster) {
         return new NetworkPolicyEgressRuleBuilder()
                 .addNewTo()

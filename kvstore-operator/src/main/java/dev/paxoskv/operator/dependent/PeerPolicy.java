@@ -6,6 +6,7 @@ import dev.paxoskv.operator.api.v1alpha1.NetworkPolicySpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterSpec;
 import dev.paxoskv.operator.job.CommandJob;
+import dev.paxoskv.operator.job.CommandPod;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
@@ -56,6 +57,7 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
                         cluster.getSpec().networkPolicy(), cluster.getMetadata().getName(), members))
                 .addAllToIngress(FollowSpec.of(cluster).map(_ -> fromCutover(cluster)).stream()
                         .toList())
+                .addAllToIngress(cluster.getSpec().recovery() == null ? List.of() : List.of(fromRecovery(cluster)))
                 .endSpec()
                 .build();
     }
@@ -96,6 +98,18 @@ final class PeerPolicy extends OwnedObject<NetworkPolicy> {
                 .endPodSelector()
                 .endFrom()
                 .withPorts(port(Names.GRPC_PORT))
+                .build();
+    }
+
+    /** A recovery checks at the peer port that no old member runs. */
+    private static NetworkPolicyIngressRule fromRecovery(PaxosKVCluster cluster) {
+        return new NetworkPolicyIngressRuleBuilder()
+                .addNewFrom()
+                .withNewPodSelector()
+                .withMatchLabels(CommandPod.selector(cluster.getMetadata().getName(), Names.RECOVERY))
+                .endPodSelector()
+                .endFrom()
+                .withPorts(port(Names.PEER_PORT))
                 .build();
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The credentials and variables with which a job accesses other systems.
  *
- * @param login the Secret with the CA certificates of the cluster and the certificate of its user root; null without TLS
+ * @param login the Secret with the CA certificates of the cluster and a certificate, usually of its user root; null without TLS
  * @param environment the environment variables of the command
  * @param secret a Secret whose keys become variables; null for none
  * @param serviceAccount the service account of the pod; null for the default one of the namespace

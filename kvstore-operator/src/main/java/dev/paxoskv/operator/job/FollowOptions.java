@@ -11,17 +11,19 @@ public final class FollowOptions {
     private static final Pattern WAIVERS = Pattern.compile(
             ", or add --assume-no-clients|\\. Add it to --source, or add --assume-stopped if it has stopped");
 
-    private static final Map<String, String> FIELDS = Map.of(
-            "--source", "spec.bootstrap.follow.statefulSet",
-            "--source-user", "spec.bootstrap.follow.password",
-            "--source-cacert", "spec.bootstrap.follow.ca",
-            "--source-cert", "spec.bootstrap.follow.cert",
-            "--source-key", "spec.bootstrap.follow.key",
-            "--source-metrics", "spec.cutover.metricsPort",
-            "--max-pause", "spec.cutover.maxPause",
-            "--assume-fenced", "spec.cutover.assumeFenced",
-            "--client-address", "etcd's first Service",
-            "--switch-timeout", "its time limit");
+    private static final Map<String, String> FIELDS = Map.ofEntries(
+            Map.entry("--source", "spec.bootstrap.follow.statefulSet"),
+            Map.entry("--source-user", "spec.bootstrap.follow.password"),
+            Map.entry("--source-cacert", "spec.bootstrap.follow.ca"),
+            Map.entry("--source-cert", "spec.bootstrap.follow.cert"),
+            Map.entry("--source-key", "spec.bootstrap.follow.key"),
+            Map.entry("--source-metrics", "spec.cutover.metricsPort"),
+            Map.entry("--max-pause", "spec.cutover.maxPause"),
+            Map.entry("--assume-fenced", "spec.cutover.assumeFenced"),
+            Map.entry("--assume-clients-work", "spec.cutover.assumeClientsWork"),
+            Map.entry("--client-cert-auth", "spec.tls.clientCertAuth"),
+            Map.entry("--client-address", "etcd's first Service"),
+            Map.entry("--switch-timeout", "its time limit"));
 
     private FollowOptions() {}
 

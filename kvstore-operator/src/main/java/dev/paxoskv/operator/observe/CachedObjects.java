@@ -75,4 +75,9 @@ public final class CachedObjects implements ClusterObjects {
     public boolean isNodeGone(PersistentVolumeClaim claim) {
         return live.isNodeGone(claim);
     }
+
+    @Override
+    public boolean isVolumeRetained(PersistentVolumeClaim claim) {
+        return live.isVolumeRetained(claim);
+    }
 }

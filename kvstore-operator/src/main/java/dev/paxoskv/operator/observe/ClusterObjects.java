@@ -37,4 +37,7 @@ public interface ClusterObjects {
 
     /** Whether the volume of a claim can only be reached from nodes that no longer exist. */
     boolean isNodeGone(PersistentVolumeClaim claim);
+
+    /** Whether the volume of a claim outlives it. False if the operator cannot read the volume. Never cached. */
+    boolean isVolumeRetained(PersistentVolumeClaim claim);
 }

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,12 +99,25 @@ public final class LiveObjects implements ClusterObjects {
     /** Only volumes that are bound to nodes by name, such as local volumes, are lost with their node. */
     @Override
     public boolean isNodeGone(PersistentVolumeClaim claim) {
-        String volume = claim.getSpec().getVolumeName();
-        if (volume == null) {
+        return volumeOf(claim)
+                .filter(bound -> VolumeNodes.areGone(bound.getSpec().getNodeAffinity(), this::hasNode))
+                .isPresent();
+    }
+
+    @Override
+    public boolean isVolumeRetained(PersistentVolumeClaim claim) {
+        try {
+            return volumeOf(claim)
+                    .filter(bound -> "Retain".equals(bound.getSpec().getPersistentVolumeReclaimPolicy()))
+                    .isPresent();
+        } catch (KubernetesClientException _) {
             return false;
         }
-        PersistentVolume bound = client.persistentVolumes().withName(volume).get();
-        return bound != null && VolumeNodes.areGone(bound.getSpec().getNodeAffinity(), this::hasNode);
+    }
+
+    private Optional<PersistentVolume> volumeOf(PersistentVolumeClaim claim) {
+        return Optional.ofNullable(claim.getSpec().getVolumeName())
+                .map(volume -> client.persistentVolumes().withName(volume).get());
     }
 
     private boolean hasNode(String key, String value) {

@@ -128,7 +128,7 @@ final class ObjectViews {
                 .orElse(ClaimClass.DEFAULT);
     }
 
-    private static ClaimClass storageClass(PersistentVolumeClaim claim) {
+    static ClaimClass storageClass(PersistentVolumeClaim claim) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
         return new ClaimClass(
@@ -155,6 +155,7 @@ final class ObjectViews {
             PersistentVolumeClaim claim,
             int ordinal,
             boolean nodeGone,
+            boolean volumeRetained,
             AdminWire.@Nullable Status node) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
@@ -170,6 +171,7 @@ final class ObjectViews {
                 claim.getMetadata().getDeletionTimestamp() != null,
                 owners.stream().anyMatch(owner -> owner.getUid().equals(uid)),
                 nodeGone,
+                volumeRetained,
                 annotations.get(Names.MEMBER_ID),
                 annotations.get(ClaimMarks.CLUSTER_ID),
                 annotations.get(Names.POD_UID),

@@ -87,7 +87,7 @@ public final class Observer {
         Map<Integer, NodeAddress> hosts = hosts(pods, trust);
         Optional<Cluster> report = confirmed(name, hosts, resource.getStatus());
         Map<Integer, AdminWire.Status> statuses = statuses(hosts);
-        List<ClaimView> claimViews = claimViews(resource, claims, nodes, statuses);
+        List<ClaimView> claimViews = claimViews(resource, intent, claims, nodes, statuses, objects);
         ClusterObservation observation = new ClusterObservation(
                 intent,
                 formed,
@@ -245,15 +245,19 @@ public final class Observer {
 
     private static List<ClaimView> claimViews(
             PaxosKVCluster resource,
+            Intent intent,
             Map<Integer, PersistentVolumeClaim> claims,
             LostNodes.Found nodes,
-            Map<Integer, AdminWire.Status> statuses) {
+            Map<Integer, AdminWire.Status> statuses,
+            ClusterObjects objects) {
         return claims.entrySet().stream()
                 .map(claim -> ObjectViews.claim(
                         resource,
                         claim.getValue(),
                         claim.getKey(),
                         nodes.lost().contains(claim.getKey()),
+                        ObjectViews.storageClass(claim.getValue()).isOutdated(intent.storageClass())
+                                && objects.isVolumeRetained(claim.getValue()),
                         statuses.get(claim.getKey())))
                 .toList();
     }

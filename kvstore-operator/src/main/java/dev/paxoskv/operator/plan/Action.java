@@ -109,6 +109,9 @@ public sealed interface Action {
      */
     record ClearRecovery(boolean done, String text) implements Change {}
 
+    /** Removes {@code deleteOtherVolumes} from the request, if the resource has not changed since the observation. */
+    record ClearVolumeDeletion() implements Change {}
+
     /** Records that a recovery of the cluster starts. */
     record RecordRecovery(String oldClusterId) implements Change {}
 
@@ -181,12 +184,16 @@ public sealed interface Action {
         VOLUMES_UNREADABLE,
         /** The survivor of a recovery serves clients. The user must decide about the volumes of the old cluster. */
         OLD_VOLUMES,
+        /** The same for the volumes of excluded members, which only the user deletes. */
+        KEPT_VOLUMES,
         /** A pod may still run on a node that does not answer. */
         NODE_UNREACHABLE,
         RESTORE_REJECTED,
         RESTORE_FAILED,
         /** The members cannot move to another storage class. */
         STORAGE_CLASS,
+        /** A change of the storage class would delete volumes that the policy retains. */
+        VOLUMES_NOT_RETAINED,
         /** A claim is a copy from another namespace. */
         COPIED_CLAIM,
         /** A claim of another application has a name that a pod needs. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleting it was deleted, and disappears when no pod uses it
  * @param owned it is deleted together with the resource
  * @param nodeGone its node no longer exists, and its pod has not been ready for the time that the user configured
+ * @param volumeRetained its volume is known to outlive it; only observed while its storage class is outdated
  * @param memberId the member that last used this volume; null if there was none
  * @param clusterId the cluster of this member; null if none is recorded
  * @param podUid the last known pod of this member
@@ -25,6 +26,7 @@ public record ClaimView(
         boolean deleting,
         boolean owned,
         boolean nodeGone,
+        boolean volumeRetained,
         @Nullable String memberId,
         @Nullable String clusterId,
         @Nullable String podUid,

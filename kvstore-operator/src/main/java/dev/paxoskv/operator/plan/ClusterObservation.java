@@ -74,6 +74,11 @@ public record ClusterObservation(
                 : StorageMigration.outdated(new ClusterState(this)).stream().findFirst();
     }
 
+    /** The claims whose volumes must be retained before their voters move to another storage class. */
+    public List<ClaimView> claimsToRetain() {
+        return membership == null ? List.of() : StorageMigration.unretained(new ClusterState(this));
+    }
+
     /** The ordinals that have a pod or may get one, but have no claim of this cluster. */
     public List<Integer> ordinalsWithoutClaim() {
         ClusterState now = new ClusterState(this);

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Protects the data of members that are out. The cause is recorded on the claim, because a node no longer reports it once it is
- * stopped or removed. Only the user gives up such a volume: by deleting its claim, or with the other volumes of a recovery.
+ * stopped or removed. Only the user gives up such a volume: by deleting its claim.
  */
 final class Exclusions {
     private Exclusions() {}

@@ -72,6 +72,7 @@ final class ForeignClaims {
                     Action.GrowClaim _,
                     Action.SetClaimOwner _,
                     Action.ClearRecovery _,
+                    Action.ClearVolumeDeletion _,
                     Action.RecordRecovery _,
                     Action.AdvanceRecovery _,
                     Action.ReadVolume _,

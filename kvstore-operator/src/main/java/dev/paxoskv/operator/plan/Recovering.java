@@ -2,6 +2,7 @@ package dev.paxoskv.operator.plan;
 
 import dev.paxoskv.operator.plan.Action.AdvanceRecovery;
 import dev.paxoskv.operator.plan.Action.ClearRecovery;
+import dev.paxoskv.operator.plan.Action.ClearVolumeDeletion;
 import dev.paxoskv.operator.plan.Action.CreateSet;
 import dev.paxoskv.operator.plan.Action.DeleteClaim;
 import dev.paxoskv.operator.plan.Action.DeleteRecoveryJobs;
@@ -31,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <li>If the volumes of a majority are intact and may serve, it starts the members again, unless they are
  * {@link Copies copies}.
  * <li>Otherwise, the volume with the most data becomes a new cluster with one member, in its own pod. The operator deletes
- * the other volumes after this member has served clients, and only if the user requests it. It never deletes a
- * volume that has the data of another cluster.
+ * the other volumes only if the user requests it while this member serves clients. It never deletes the volume of an
+ * excluded member, or one that has the data of another cluster.
  * </ul>
  *
  * <p>A request that does not apply is removed from the spec, so that it cannot take effect later.
@@ -105,10 +106,13 @@ final class Recovering {
     }
 
     private static Action proceed(ClusterState now, RecoveryMemory begun) {
+        Intent.Recovery asked = now.intent().recovery();
+        if (asked != null && asked.deletesOtherVolumes() && !survivorServes(now, begun)) {
+            return new ClearVolumeDeletion();
+        }
         if (begun.stage() == Stage.SERVING) {
             return serve(now, begun);
         }
-        Intent.Recovery asked = now.intent().recovery();
         if (begun.stage() == Stage.COMPARING) {
             if (asked == null) {
                 return begun.jobs().isEmpty()
@@ -203,13 +207,7 @@ final class Recovering {
         if (set.first() != survivor || set.replicas() != survivor + 1) {
             return new StartSurvivor(survivor, set.version());
         }
-        boolean serves = now.hasMembership()
-                && now.membership().clusterId().equals(begun.newClusterId())
-                && now.pod(survivor)
-                        .map(PodView::report)
-                        .filter(NodeReport::takesPart)
-                        .isPresent();
-        if (!serves) {
+        if (!survivorServes(now, begun)) {
             return Lifecycle.restartBrokenPod(now)
                     .orElse(new Wait(Why.RECOVERING, "waiting until " + now.name(survivor) + " is ready"));
         }
@@ -221,13 +219,38 @@ final class Recovering {
                 .filter(claim -> claim.ordinal() != survivor)
                 .toList();
         return others.stream()
+                .filter(claim -> !claim.isKept())
                 .filter(claim -> claim.deleting()
                         || claim.clusterId() == null
                         || claim.clusterId().equals(begun.oldClusterId()))
                 .findFirst()
                 .map(old -> deleteOldVolume(now, survivor, old))
+                .or(() -> keepVolumesOfExcluded(now, survivor, others))
                 .or(() -> others.stream().findFirst().map(claim -> keepVolumeOfOtherCluster(now, survivor, claim)))
                 .orElse(new AdvanceRecovery(Stage.DONE, survivor, "no volume of the old cluster exists"));
+    }
+
+    private static boolean survivorServes(ClusterState now, RecoveryMemory begun) {
+        return now.hasMembership()
+                && now.membership().clusterId().equals(begun.newClusterId())
+                && now.pod(begun.survivor())
+                        .map(PodView::report)
+                        .filter(NodeReport::takesPart)
+                        .isPresent();
+    }
+
+    private static Optional<Action> keepVolumesOfExcluded(ClusterState now, int survivor, List<ClaimView> others) {
+        String pods = others.stream()
+                .filter(ClaimView::isKept)
+                .map(claim -> now.name(claim.ordinal()))
+                .collect(Collectors.joining(", "));
+        return pods.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Stop(
+                        Trouble.KEPT_VOLUMES,
+                        now.name(survivor) + " serves clients alone. The operator keeps the claims of excluded members,"
+                                + " because they may have the only copy of a write: " + pods
+                                + ". Retain their volumes, and delete the claims yourself, so that new members can join"));
     }
 
     /** The request acknowledges only the loss of the data of the cluster that it names. */

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -84,8 +85,30 @@ final class StorageMigration {
         return outdated(now).stream()
                 .filter(member -> Leaving.othersWork(now, member) && !isOut(now, member))
                 .findFirst()
-                .flatMap(
-                        member -> isSettledWithout(now, member) ? Repair.replace(now, member, TEXT) : waitForMembers());
+                .flatMap(member -> isSettledWithout(now, member)
+                        ? keepVolumes(now).or(() -> Repair.replace(now, member, TEXT))
+                        : waitForMembers());
+    }
+
+    /** A new claim needs the name of the old one, so only its reclaim policy can retain an old volume. */
+    static List<ClaimView> unretained(ClusterState now) {
+        return outdated(now).stream()
+                .flatMap(member -> now.claim(member.ordinal()).stream())
+                .filter(claim -> !now.intent().deleteClaims() && !claim.volumeRetained())
+                .toList();
+    }
+
+    private static Optional<Action> keepVolumes(ClusterState now) {
+        String pods =
+                unretained(now).stream().map(claim -> now.name(claim.ordinal())).collect(Collectors.joining(", "));
+        return pods.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Stop(
+                        Trouble.VOLUMES_NOT_RETAINED,
+                        "the change of the storage class could delete the volumes of " + pods
+                                + ", although deletionPolicy is Retain. Set their reclaim policy to Retain. If the operator"
+                                + " may not read volumes, or you do not need them, replace each member with the annotation"
+                                + " paxoskv.dev/replace"));
     }
 
     /** The user decides about a member whose volume may have the only copy of a write. */

@@ -128,6 +128,8 @@ final class Diagnosis {
                 seen.intent().recovery() == null || seen.intent().recovery().deletesOtherVolumes()
                         ? kubectl.describe("pvc")
                         : kubectl.patch("{\"recovery\":{\"deleteOtherVolumes\":true}}");
+            case KEPT_VOLUMES -> kubectl.releaseVolumes(names(seen.claims().stream().filter(ClaimView::isKept)));
+            case VOLUMES_NOT_RETAINED -> kubectl.retainVolumes(names(seen.claimsToRetain().stream()));
             case STORAGE_CLASS ->
                 seen.intent().replicas() == 1 && seen.membership() != null
                         ? "scale pkv " + name + " --replicas=3"
@@ -135,6 +137,10 @@ final class Diagnosis {
             case NODE_UNREACHABLE -> kubectl.describe("pods");
             case FOREIGN_CLAIM -> "get pvc --show-labels";
         };
+    }
+
+    private List<String> names(Stream<ClaimView> some) {
+        return some.map(claim -> Names.claim(name, claim.ordinal())).toList();
     }
 
     private Optional<Problem> certificate() {

@@ -6,6 +6,7 @@ import dev.paxoskv.operator.plan.ClusterObservation;
 import dev.paxoskv.operator.plan.Exclusion;
 import dev.paxoskv.operator.plan.Membership;
 import dev.paxoskv.operator.plan.PodView;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -103,10 +104,7 @@ final class ExcludedMembers {
         String claim = Names.claim(name, ordinal);
         return "The operator keeps the claim " + claim
                 + ", which may have the only copy of a write. To retain its volume and"
-                + " replace the member, run: kubectl patch pv $("
-                + kubectl.command("get pvc " + claim + " -o jsonpath='{.spec.volumeName}'")
-                + ") -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}' && "
-                + kubectl.command("delete pvc " + claim + " --wait=false");
+                + " replace the member, run: " + kubectl.command(kubectl.releaseVolumes(List.of(claim)));
     }
 
     private String rescue(int ordinal) {

@@ -4,6 +4,7 @@ import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.plan.ClusterObservation;
 import dev.paxoskv.operator.plan.Memory;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Writes commands that users can paste, for the namespace of a resource. */
@@ -30,6 +31,20 @@ public record Kubectl(HasMetadata resource) {
     String describe(String kinds) {
         return "describe " + kinds + " -l " + Names.CLUSTER + "="
                 + resource.getMetadata().getName();
+    }
+
+    /** The arguments that let the volumes of these claims outlive them. */
+    String retainVolumes(List<String> claims) {
+        return "patch pv "
+                + claims.stream()
+                        .map(claim -> "$(" + command("get pvc " + claim + " -o jsonpath='{.spec.volumeName}'") + ")")
+                        .collect(Collectors.joining(" "))
+                + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'";
+    }
+
+    /** The arguments that delete claims, and keep their volumes. */
+    String releaseVolumes(List<String> claims) {
+        return retainVolumes(claims) + " && " + command("delete pvc " + String.join(" ", claims) + " --wait=false");
     }
 
     /** The arguments that merge JSON into the spec. */

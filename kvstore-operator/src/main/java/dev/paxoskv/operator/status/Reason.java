@@ -38,11 +38,11 @@ enum Reason {
             case DISK_LOST -> DiskLost;
             case RECOVERY_FAILED -> RecoveryFailed;
             case VOLUMES_UNREADABLE -> VolumesUnreadable;
-            case OLD_VOLUMES -> OldVolumes;
+            case OLD_VOLUMES, KEPT_VOLUMES -> OldVolumes;
             case NODE_UNREACHABLE -> NodeUnreachable;
             case RESTORE_REJECTED -> RestoreRejected;
             case RESTORE_FAILED -> RestoreFailed;
-            case STORAGE_CLASS -> StorageClassStalled;
+            case STORAGE_CLASS, VOLUMES_NOT_RETAINED -> StorageClassStalled;
             case COPIED_CLAIM -> CopiedClaim;
             case FOREIGN_CLAIM -> ForeignClaim;
         };

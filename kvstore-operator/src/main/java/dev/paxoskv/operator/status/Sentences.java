@@ -164,6 +164,13 @@ final class Sentences {
                         claim.owned() ? "it is deleted with the resource" : "it stays without the resource");
             case Action.ClearRecovery clear ->
                 new Phrase("Recovering", "remove", "removed", "spec.recovery", clear.text());
+            case Action.ClearVolumeDeletion _ ->
+                new Phrase(
+                        "Recovering",
+                        "remove",
+                        "removed",
+                        "spec.recovery.deleteOtherVolumes",
+                        "set it when the survivor serves clients, and you have checked its data");
             case Action.RecordRecovery recovery ->
                 new Phrase(
                         "Recovering",

@@ -137,6 +137,9 @@ record TakeoverJobs(EtcdObjects etcd, PodDefaults defaults, long attempt) {
         request.map(CutoverSpec::maxPause).ifPresent(time -> words.add("--max-pause=" + time));
         request.map(CutoverSpec::metricsPort)
                 .ifPresent(port -> words.add("--source-metrics=" + urls(host -> "http://" + host + ":" + port)));
+        request.map(CutoverSpec::assumeClientsWork)
+                .filter(Boolean::booleanValue)
+                .ifPresent(_ -> words.add("--assume-clients-work"));
         return words;
     }
 

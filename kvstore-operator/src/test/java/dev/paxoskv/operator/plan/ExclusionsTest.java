@@ -34,6 +34,7 @@ class ExclusionsTest {
                         claim.deleting(),
                         claim.owned(),
                         claim.nodeGone(),
+                        claim.volumeRetained(),
                         claim.memberId(),
                         claim.clusterId(),
                         claim.podUid(),

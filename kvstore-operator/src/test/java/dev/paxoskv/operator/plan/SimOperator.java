@@ -325,7 +325,10 @@ final class SimOperator {
             }
             case TransferLeader(int _, String memberId) -> ask(decision, c -> c.transfer(memberId));
             case RestartPod(int ordinal, String uid, boolean _, String _) -> restart(decision, ordinal, uid);
-            case DeleteClaim(int ordinal, String uid, String version, String _) -> deleteClaim(ordinal, uid, version);
+            case DeleteClaim(int ordinal, String uid, String version, String _) -> {
+                checkSurvivor(decision);
+                deleteClaim(ordinal, uid, version);
+            }
             case GrowClaim(int ordinal, String uid, long bytes) -> {
                 Claim claim = kube.claims.get(ordinal);
                 if (claim != null && claim.uid.equals(uid)) {
@@ -346,6 +349,12 @@ final class SimOperator {
                 if (Objects.equals(
                         decision.seen().intent().recovery(), world.intent().recovery())) {
                     world.recovery = null;
+                }
+            }
+            case Action.ClearVolumeDeletion _ -> {
+                if (Objects.equals(
+                        decision.seen().intent().recovery(), world.intent().recovery())) {
+                    world.deleteOtherVolumes(false);
                 }
             }
             case RecordRecovery(String oldClusterId) ->
@@ -525,6 +534,14 @@ final class SimOperator {
         SimPaxos.Member member = cluster == null ? null : cluster.members.get(pod.claim.disk.memberId);
         if (!lasts && member != null && member.voter && member.disk == pod.claim.disk && decision.undisturbed()) {
             throw new SimFailure("the stop of a pod deleted the volume of a member: " + pod.ordinal);
+        }
+    }
+
+    private void checkSurvivor(Decision decision) {
+        RecoveryMemory recovery = decision.seen().memory().recovery();
+        boolean recovers = recovery != null && recovery.stage() == Memory.Stage.SERVING;
+        if (recovers && decision.undisturbed() && !world.survivorChecked) {
+            throw new SimFailure("the operator deleted a volume before the user could check the survivor");
         }
     }
 

@@ -26,6 +26,7 @@ final class SimRun {
 
     private SimRun(long seed, Planner planner) {
         this.world = new SimWorld(seed);
+        this.world.volumesRetained = seed % 4 != 0;
         this.planner = planner;
         this.faults = new SimFaults(world);
         this.operator = new SimOperator(world, planner);
@@ -163,6 +164,12 @@ final class SimRun {
         if (recovery != null && recovery.stage() != Memory.Stage.DONE) {
             return completeRecovery(recovery);
         }
+        if (operator.decide(0).action() instanceof Action.Stop(Action.Trouble trouble, String _)
+                && trouble == Action.Trouble.VOLUMES_NOT_RETAINED) {
+            world.note("the user retains the volumes");
+            world.volumesRetained = true;
+            return true;
+        }
         SimPaxos cluster = world.current();
         if (world.replicas == 1 && unmetGoal().equals("class")) {
             world.note("the user scales up to change the storage class");
@@ -194,6 +201,11 @@ final class SimRun {
 
     /** Deletes unreadable volumes during the comparison, and the volumes of the old cluster when the survivor serves. */
     private boolean completeRecovery(RecoveryMemory recovery) {
+        if (recovery.stage() == Memory.Stage.SERVING && world.recovery != null && world.chance(50)) {
+            world.note("the user has checked the survivor");
+            world.deleteOtherVolumes(true);
+            return true;
+        }
         List<SimKube.Claim> lost = world.kube.claims.values().stream()
                 .filter(claim -> !claim.foreign && !claim.deleting)
                 .filter(claim -> recovery.stage() == Memory.Stage.COMPARING

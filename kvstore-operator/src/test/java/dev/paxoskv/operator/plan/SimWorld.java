@@ -48,6 +48,12 @@ final class SimWorld {
 
     @Nullable String replace;
 
+    /** Whether the reclaim policy of the volumes is Retain. */
+    boolean volumesRetained = true;
+
+    /** Whether the user has requested the deletion of the other volumes in the last stage of the recovery. */
+    boolean survivorChecked;
+
     Intent.@Nullable Recovery recovery;
     private int recoveryAge;
 
@@ -132,10 +138,18 @@ final class SimWorld {
         if (id != null) {
             recovery = new Intent.Recovery(survivor, id, memory.epoch(), false, deletesOthers);
             recoveryAge = 0;
+            survivorChecked = memory.recovery() != null && memory.recovery().stage() == Memory.Stage.SERVING;
             // Claims that were created by hand do not name their cluster, so the recovery must record it.
             kube.claims.values().stream().skip(1).forEach(claim -> claim.clusterId = null);
             note("the user requests a recovery from " + survivor);
         }
+    }
+
+    /** Changes {@code deleteOtherVolumes} of the request. */
+    void deleteOtherVolumes(boolean deletes) {
+        Intent.Recovery asked = Objects.requireNonNull(recovery);
+        recovery = new Intent.Recovery(asked.survivor(), asked.clusterId(), asked.epoch(), false, deletes);
+        survivorChecked = deletes;
     }
 
     String newClusterId() {
@@ -224,6 +238,7 @@ final class SimWorld {
                         claim.deleting,
                         claim.owned,
                         auto && claim.nodeGone,
+                        volumesRetained,
                         claim.memberId,
                         claim.clusterId,
                         claim.podUid,

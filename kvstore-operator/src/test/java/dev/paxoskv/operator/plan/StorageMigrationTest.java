@@ -80,6 +80,30 @@ class StorageMigrationTest {
         assertThat(cluster().removed).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletesNoVolumeThatThePolicyRetains(boolean changesPolicy) {
+        world.volumesRetained = false;
+        settle();
+        assertThat(change("fast")).hasFieldOrPropertyWithValue("trouble", Action.Trouble.VOLUMES_NOT_RETAINED);
+        assertThat(fewestVoters).isEqualTo(3);
+        assertThat(classes()).containsOnly(OLD);
+        world.deleteClaims = changesPolicy;
+        world.volumesRetained = !changesPolicy;
+        assertThat(settle()).isEqualTo(IDLE);
+        assertThat(classes()).containsOnly("fast");
+    }
+
+    @Test
+    void userReplacesMemberWhoseVolumeIsNotRetained() {
+        world.volumesRetained = false;
+        settle();
+        change("fast");
+        world.replace = pod(2).claim.disk.memberId;
+        settle();
+        assertThat(classes()).containsExactly(OLD, OLD, "fast");
+    }
+
     @Test
     void waitsForSlowVolume() {
         settle();

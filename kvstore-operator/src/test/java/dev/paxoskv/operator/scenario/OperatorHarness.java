@@ -356,6 +356,12 @@ final class OperatorHarness<N extends NodeRuntime> implements AutoCloseable {
             """.formatted(status.clusterId(), status.configEpoch(), clock.instant(), survivor, deleteOtherVolumes));
     }
 
+    /** Waits until the survivor of a recovery serves, and then gives up the other volumes. */
+    void deleteOtherVolumes() {
+        until("the survivor", () -> has("Degraded", "True", "OldVolumes"));
+        patch("{\"spec\":{\"recovery\":{\"deleteOtherVolumes\":true}}}");
+    }
+
     /** Whether an operator manages the cluster of a namespace, so that its StatefulSet exists. */
     boolean isManaged(String of) {
         return client.apps().statefulSets().inNamespace(of).withName("demo").get() != null;

@@ -129,7 +129,8 @@ final class RealCluster implements AutoCloseable {
         world.kubelet.loseDisk(2);
         world.until("the quorum is lost", () -> world.has("Available", "False", "QuorumLost"));
         String old = Objects.requireNonNull(status().clusterId());
-        world.requestRecovery("demo-1", true);
+        world.requestRecovery("demo-1", false);
+        world.deleteOtherVolumes();
         world.until("three members of the new cluster", () -> world.isStable(3) && !old.equals(status().clusterId()));
         writes.resume();
         waitForMoreWrites();

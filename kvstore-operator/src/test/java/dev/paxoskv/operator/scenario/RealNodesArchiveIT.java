@@ -71,7 +71,7 @@ class RealNodesArchiveIT {
             undo(world, claim, "archive", "verify", "/backups/all");
             undo(world, claim, "archive", "log", "/backups/all");
             undo(world, claim, "compact", Long.toString(revision(cluster)));
-            undo(world, claim, "revert", "--prefix=", "--to=" + time, "--archive", "/backups/all", "--yes");
+            undo(world, claim, "revert", "--all", "--to=" + time, "--archive", "/backups/all", "--yes");
             assertThat(cluster.writes.contents(cluster.endpoint(), "")).isEqualTo(then);
             assertThat(cluster.writes.errors).isEmpty();
             assertThat(world.nodes.crashes).isEmpty();

@@ -70,7 +70,8 @@ class RecoveryScenarioTest {
     void recoversFromSurvivorWithNewClusterId() {
         loseMajority();
         String old = clusterId();
-        world.requestRecovery("demo-1", true);
+        world.requestRecovery("demo-1", false);
+        world.deleteOtherVolumes();
         world.until("three members", () -> world.isStable(3) && !clusterId().equals(old) && isRequestRemoved());
         assertThat(recovery().phase()).isEqualTo(Phase.Completed);
         assertThat(recovery().survivor()).isEqualTo("demo-1");
@@ -80,7 +81,10 @@ class RecoveryScenarioTest {
                         .containsSequence("--acknowledge-data-loss", old, "--cluster-id", clusterId()));
         assertThat(world.jobs.pods)
                 .flatMap(pod -> pod.getContainers().getFirst().getEnv())
-                .contains(new EnvVar("PAXOSKV_REPLACES", old, null));
+                .contains(
+                        new EnvVar("PAXOSKV_REPLACES", old, null),
+                        new EnvVar("PAXOSKV_ASSUME_STOPPED", "true", null),
+                        new EnvVar("PAXOSKV_TLS_CA_FILE", "/etc/paxoskv/tls/ca.crt", null));
         assertThat(jobs()).as("finished jobs would keep the volumes in use").isEmpty();
         assertThat(world.jobs.pods)
                 .as("the jobs must fit where the members did")
@@ -95,7 +99,8 @@ class RecoveryScenarioTest {
         loseMajority();
         world.jobs.runTwice = true;
         String old = clusterId();
-        world.requestRecovery("demo-1", true);
+        world.requestRecovery("demo-1", false);
+        world.deleteOtherVolumes();
         world.until("three members", () -> world.isStable(3) && !clusterId().equals(old));
         assertThat(recovery().newClusterId()).isEqualTo(clusterId());
     }
@@ -104,8 +109,9 @@ class RecoveryScenarioTest {
     void keepsOtherVolumesUntilUserConfirmsDeletion() {
         loseMajority();
         String old = clusterId();
-        world.requestRecovery("demo-1", false);
+        world.requestRecovery("demo-1", true);
         world.until("the survivor", () -> world.has("Degraded", "True", "OldVolumes"));
+        assertThat(world.events("ClearVolumeDeletion")).isNotEmpty();
         assertThat(world.has("Available", "True", "QuorumReachable")).isTrue();
         assertThat(clusterId()).isNotEqualTo(old);
         assertThat(world.podUids()).hasSize(1);
@@ -115,8 +121,32 @@ class RecoveryScenarioTest {
                         .list()
                         .getItems())
                 .hasSize(3);
-        world.patch("{\"spec\":{\"recovery\":{\"deleteOtherVolumes\":true}}}");
+        world.deleteOtherVolumes();
         world.until("three members", () -> world.isStable(3));
+    }
+
+    @Test
+    void keepsTheVolumeOfAnExcludedMemberUntilTheUserDeletesIt() {
+        loseMajority();
+        var claim = world.client.persistentVolumeClaims().inNamespace(world.namespace).withName("data-demo-0");
+        var _ = claim.edit(excluded -> {
+            excluded.getMetadata().getAnnotations().put("paxoskv.dev/excluded", "rolled_back");
+            return excluded;
+        });
+        String volume = claimUid("demo-0");
+        world.requestRecovery("demo-1", false);
+        world.deleteOtherVolumes();
+        world.until("the advice", () -> isStalledWith("delete pvc data-demo-0 --wait=false") || world.isStable(3));
+        assertThat(claimUid("demo-0")).isEqualTo(volume);
+        assertThat(world.kubelet.claimOf("demo-2")).as("the other volume").isNull();
+        var _ = claim.delete();
+        world.until("three members", () -> world.isStable(3));
+    }
+
+    private boolean isStalledWith(String text) {
+        return world.condition("Stalled")
+                .filter(stalled -> stalled.getMessage().contains(text))
+                .isPresent();
     }
 
     @Test
@@ -127,8 +157,9 @@ class RecoveryScenarioTest {
         world.nodes.fill(volume, other);
         world.kubelet.killPod(0);
         world.until("two clusters", () -> world.has("Degraded", "True", "SplitBrain"));
-        world.requestRecovery("demo-1", true);
-        world.until("the survivor", () -> world.has("Stalled", "True", "OldVolumes") || world.isStable(3));
+        world.requestRecovery("demo-1", false);
+        world.deleteOtherVolumes();
+        world.until("the advice", () -> isStalledWith("another cluster") || world.isStable(3));
         assertThat(claimUid("demo-0")).isEqualTo(volume);
         assertThat(world.kubelet.claimOf("demo-2")).as("the other volume").isNull();
         assertThat(world.condition("Stalled").orElseThrow().getMessage())
@@ -271,8 +302,9 @@ class RecoveryScenarioTest {
         world.until("the reason CopiedClaim", () -> world.has("Degraded", "True", "CopiedClaim"));
         assertThat(world.condition("Degraded").orElseThrow().getMessage()).contains(original, "configEpoch \"0\"");
         world.patch("""
-            {"spec":{"recovery":{"acknowledgeDataLoss":"%s","configEpoch":"0","requestedAt":"%s","deleteOtherVolumes":true}}}
+            {"spec":{"recovery":{"acknowledgeDataLoss":"%s","configEpoch":"0","requestedAt":"%s"}}}
             """.formatted(original, world.clock.instant()));
+        world.deleteOtherVolumes();
         world.until("three members", () -> world.isStable(3));
         assertThat(clusterId()).isNotEqualTo(original);
         assertThat(world.jobs.commands.getLast())

@@ -3,6 +3,7 @@ package dev.paxoskv.operator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.operator.Names;
+import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -22,6 +23,28 @@ class StorageClassScenarioTest {
                 .getItems();
     }
 
+    private static void bindRetainedVolume(OperatorHarness<SimulatedNodes> world, PersistentVolumeClaim claim) {
+        String volume = "pvc-" + claim.getMetadata().getUid();
+        world.client
+                .resource(new PersistentVolumeBuilder()
+                        .withNewMetadata()
+                        .withName(volume)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withAccessModes("ReadWriteOnce")
+                        .withCapacity(claim.getSpec().getResources().getRequests())
+                        .withNewHostPath("/data", null)
+                        .withPersistentVolumeReclaimPolicy("Retain")
+                        .endSpec()
+                        .build())
+                .create();
+        world.client
+                .persistentVolumeClaims()
+                .inNamespace(world.namespace)
+                .withName(claim.getMetadata().getName())
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"volumeName\":\"" + volume + "\"}}");
+    }
+
     /** Older operators recorded no class on their claims. */
     @Test
     void movesClaimsWithAndWithoutRecordedClass() {
@@ -35,6 +58,9 @@ class StorageClassScenarioTest {
                             "{\"metadata\":{\"annotations\":{\"" + Names.STORAGE_CLASS + "\":null}}}");
 
             world.patch("{\"spec\":{\"storage\":{\"storageClassName\":\"fast\"}}}");
+            world.until("the stop", () -> world.has("Stalled", "True", "StorageClassStalled"));
+            assertThat(world.nodes.voters()).containsExactlyInAnyOrder(0, 1, 2);
+            claims(world).forEach(claim -> bindRetainedVolume(world, claim));
             world.until(
                     "the new class",
                     () -> claims(world).stream()

@@ -186,6 +186,7 @@ final class Sample {
                 ordinal == deletedClaim,
                 false,
                 false,
+                false,
                 null,
                 null,
                 null,

@@ -148,6 +148,14 @@ class StalledConditionTest {
     }
 
     @Test
+    void changeOfStorageClassNamesTheVolumesToRetain() {
+        sample.storageClass = new ClaimClass("slow", "slow");
+        assertThat(afterMinutes(11, new Action.Stop(Action.Trouble.VOLUMES_NOT_RETAINED, "why")))
+                .contains("patch pv $(kubectl -n shop get pvc data-demo-2 ", "data-demo-1", "data-demo-0")
+                .endsWith("{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'");
+    }
+
+    @Test
     void drainsOfOneMemberAfterTheOtherDoNotAddUp() {
         for (int ordinal = 0; ordinal < 3; ordinal++) {
             sample.notReady(ordinal, "new", State.STUCK, null);

@@ -109,6 +109,16 @@ class TakeoverTest {
         assertThat(run("following").reason()).isEqualTo(Reason.Checking);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waivesTheCheckOfTheClientsOnlyOnRequest(boolean waives) {
+        create(OBJECTS.replace("c1, dryRun", "c1, assumeClientsWork: " + waives + ", dryRun"));
+        assertThat(run("following").reason()).isEqualTo(Reason.Checking);
+        String jobs = Serialization.asJson(
+                client.batch().v1().jobs().inNamespace(namespace).list());
+        assertThat(jobs.contains("--assume-clients-work")).isEqualTo(waives);
+    }
+
     @Test
     void stopsEtcdAndStartsItAgainIfTheRequestIsWithdrawn() {
         create(OBJECTS);
@@ -312,6 +322,8 @@ class TakeoverTest {
         assertThat(FollowOptions.asFields(
                         "check --source-cacert; give --source-metrics, or add --assume-no-clients; --other"))
                 .isEqualTo("check spec.bootstrap.follow.ca; give spec.cutover.metricsPort; --other");
+        assertThat(FollowOptions.asFields("add --assume-clients-work"))
+                .isEqualTo("add spec.cutover.assumeClientsWork");
     }
 
     private void remember(TakeoverState state) {

@@ -29,4 +29,8 @@ public record CutoverSpec(
 
         @JsonPropertyDescription("Go live although no job watched the fence until etcd stopped. If somebody disarmed"
                 + " its alarm, its last writes are lost.")
-        @Nullable Boolean assumeFenced) {}
+        @Nullable Boolean assumeFenced,
+
+        @JsonPropertyDescription("Cut over although a member seems to reject etcd's clients, or has lower request limits"
+                + " than they have used. If the clients do fail, they can write to neither store.")
+        @Nullable Boolean assumeClientsWork) {}

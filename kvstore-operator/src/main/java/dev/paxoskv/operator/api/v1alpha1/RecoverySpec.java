@@ -25,6 +25,6 @@ public record RecoverySpec(
         @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?-[0-9]$") @Nullable String survivor,
 
         @JsonPropertyDescription(
-                "Deletes the volumes of the other members when the survivor serves clients, so that new "
-                        + "members can join.")
+                "Deletes the volumes of the other members, except excluded ones, so that new members can join. Set it"
+                        + " when the survivor serves clients: until then, the operator removes it.")
         @Nullable Boolean deleteOtherVolumes) {}

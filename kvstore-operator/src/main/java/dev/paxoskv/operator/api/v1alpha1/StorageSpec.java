@@ -27,7 +27,8 @@ public record StorageSpec(
 
         @JsonPropertyDescription(
                 "The storage class. The default is that of the Kubernetes cluster. If you name another one, the operator "
-                        + "replaces one member at a time and deletes its old claim. That needs three members or more.")
+                        + "replaces one member at a time and deletes its old claim. That needs three members or more, "
+                        + "and with the deletionPolicy Retain, volumes whose reclaim policy is Retain.")
         @Size(max = 253) @Nullable String storageClassName,
 
         @JsonPropertyDescription(
