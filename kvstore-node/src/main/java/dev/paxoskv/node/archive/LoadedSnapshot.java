@@ -21,6 +21,7 @@ import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -162,6 +163,12 @@ public final class LoadedSnapshot implements Backup, AutoCloseable {
         if (revision < oldest()) {
             throw new UnreachablePointException(name + " is too old: the snapshot has the states of revisions "
                     + oldest() + " to " + view.revision());
+        }
+        if (point instanceof PointInTime.Time(Instant time) && time.toEpochMilli() < label.takenMillis()) {
+            view.times().around(time.toEpochMilli()).ifPresent(period -> {
+                throw new UnreachablePointException(
+                        "the state at " + name + " is unknown, because " + period.explanation());
+            });
         }
         return new PastKeys(view, revision, () -> {});
     }

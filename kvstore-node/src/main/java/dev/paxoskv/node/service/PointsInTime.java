@@ -16,7 +16,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the revisions of times, by the rules of {@link RevisionTimes}. Every client that has logged in may ask. */
+/**
+ * Finds the revisions of times, by the rules of {@link RevisionTimes}. Every client that has logged in may ask.
+ *
+ * <p>A time gets its exact state or none, because a revert to an earlier one would undo good writes. A distance names no exact
+ * instant, so it goes back to the start of its span.
+ */
 public final class PointsInTime {
 
     /** How far the clock of a client may be ahead when it names the present. */
@@ -51,8 +56,9 @@ public final class PointsInTime {
     private static long revision(ReadView view, PointInTime point, Stamp clock) {
         return switch (point) {
             case PointInTime.Revision(long revision) -> readable(view, revision);
-            case PointInTime.Time(Instant time) -> revisionAt(view, time, clock);
-            case PointInTime.Ago(Duration distance) -> revisionAt(view, ago(distance, clock), clock);
+            case PointInTime.Time(Instant time) -> exactlyAt(view, time, clock);
+            case PointInTime.Ago(Duration distance) ->
+                distance.isZero() ? view.revision() : revisionAt(view, ago(distance, clock), clock);
         };
     }
 
@@ -73,6 +79,15 @@ public final class PointsInTime {
                     "the clock of this node has jumped, so it cannot measure this distance; give a time or a revision");
         }
         return Instant.ofEpochMilli(millis);
+    }
+
+    private static long exactlyAt(ReadView view, Instant time, Stamp clock) {
+        long revision = revisionAt(view, time, clock);
+        view.times().around(time.toEpochMilli()).ifPresent(period -> {
+            throw new TimeException(
+                    Kind.UNKNOWN, "the state at " + time + " is unknown, because " + period.explanation());
+        });
+        return revision;
     }
 
     private static long revisionAt(ReadView view, Instant time, Stamp clock) {

@@ -1,7 +1,9 @@
 package dev.paxoskv.node.statemachine;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +86,17 @@ public final class RevisionTimes {
      * @param toMillis the end of the doubt, as far as it is known
      */
     public record Uncertain(long revision, long fromMillis, long toMillis) implements Lookup {}
+
+    /** The revisions after {@code before} up to {@code last}, of which only the first and the last time are known. */
+    public record Period(long before, long last, long fromMillis, long toMillis) {
+        /** Says why a time in this period has no state, and what to use instead. */
+        public String explanation() {
+            return "revisions " + (before + 1) + " to " + last + " were written between "
+                    + Instant.ofEpochMilli(fromMillis) + " and " + Instant.ofEpochMilli(toMillis)
+                    + ", and their exact times are not kept; give revision " + before
+                    + " for the state before them, or revision " + last + " for the state after them";
+        }
+    }
 
     RevisionTimes(long droppedUpTo, List<Span> closed, @Nullable Span open, long behindSince) {
         this.droppedUpTo = droppedUpTo;
@@ -202,6 +215,16 @@ public final class RevisionTimes {
         int next = firstIndex(span -> span.to >= millis);
         boolean disagree = lookup instanceof Found && next < size() && span(next).to > nowMillis + READER_SKEW;
         return disagree ? uncertain(next) : lookup;
+    }
+
+    /** Returns the span that has writes on both sides of a time. {@link #at} then finds a state that lacks the earlier ones. */
+    public Optional<Period> around(long millis) {
+        int index = firstIndex(span -> span.to >= millis);
+        if (index == 0 || index == size() || span(index).from >= millis || !span(index).dated) {
+            return Optional.empty();
+        }
+        Span span = span(index);
+        return Optional.of(new Period(span(index - 1).revision, span.revision, span.from, span.to));
     }
 
     private Uncertain uncertain(int index) {

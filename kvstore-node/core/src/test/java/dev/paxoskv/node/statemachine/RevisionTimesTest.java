@@ -70,6 +70,12 @@ class RevisionTimesTest {
         assertThat(times().at(START + 1_000)).isEqualTo(new Found(before));
         assertThat(times().at(START + 1_500)).isEqualTo(new Found(before));
         assertThat(times().at(START + 2_000)).isEqualTo(new Found(last));
+
+        RevisionTimes.Period second = new RevisionTimes.Period(before, last, START + 1_100, START + 1_900);
+        assertThat(times().around(START + 1_100)).isEmpty();
+        assertThat(times().around(START + 1_101)).contains(second);
+        assertThat(times().around(START + 1_900)).contains(second);
+        assertThat(times().around(START + 1_901)).isEmpty();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,25 @@ class PointsInTimeTest extends HttpTestBase {
         writeColors();
 
         assertThat(assertProblem(get(target), status, code).getString("detail")).contains(detail);
+    }
+
+    @Test
+    void aTimeBetweenTheWritesOfASecondHasNoState() {
+        writeColors();
+        at("10:45:00.100");
+        put("color", "green");
+        at("10:45:00.600");
+        put("color", "wrong");
+
+        for (String target : List.of("kv/color?at=", "revision?at=", "diff?from=")) {
+            assertThat(assertProblem(get(target + "2026-03-01T10:45:00.400Z"), 409, "time_unknown")
+                            .getString("detail"))
+                    .contains("revision 4 for the state before them", "revision 6 for the state after them");
+        }
+        assertThat(get("kv/color?at=2026-03-01T10:45:00.100Z").asString()).isEqualTo("blue");
+        assertThat(get("kv/color?at=2026-03-01T10:45:00.601Z").asString()).isEqualTo("wrong");
+        assertThat(get("kv/color?at=-200ms").asString()).isEqualTo("blue");
+        assertThat(get("kv/color?at=-0s").asString()).isEqualTo("wrong");
     }
 
     @Test
