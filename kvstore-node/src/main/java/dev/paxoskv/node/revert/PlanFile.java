@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * history of the store, which may be compacted meanwhile. Used by one thread.
  *
  * <p>The file has the {@link Progress} with a checksum, which is overwritten in place. Then follow a magic number, the
- * cluster, the steps, an end mark, and the checksum of these. An ordered plan has another magic number, its {@link Anchor}
+ * cluster, the steps, an end mark that says whether the plan is complete, and the checksum of these. An ordered plan has another magic number, its {@link Anchor}
  * after the cluster, and the stage of each step.
  */
 public final class PlanFile implements Closeable {
@@ -34,6 +34,10 @@ public final class PlanFile implements Closeable {
     private static final long ORDERED_MAGIC = 0x504b56504c414e32L; // PKVPLAN2
     private static final int PROGRESS_BYTES = 3 * Long.BYTES;
     private static final int BUFFER_BYTES = 1 << 16;
+    /** In the place of the length of a key. */
+    private static final int END = -1;
+
+    private static final int END_OF_INCOMPLETE = -2;
     /** More than a key or value has. A damaged length must not exhaust the memory. */
     private static final int MAX_BYTES = RequestSize.MOST.bytes();
 
@@ -58,6 +62,7 @@ public final class PlanFile implements Closeable {
     private String cluster = "";
     private @Nullable Anchor anchor;
     private long stepsBeforeAnchor;
+    private boolean isComplete;
     private PlanSize size = PlanSize.EMPTY;
     private Progress progress = new Progress(0, 0);
 
@@ -65,7 +70,7 @@ public final class PlanFile implements Closeable {
         this.file = file;
     }
 
-    /** Writes a plan into an existing, empty file. The plan is valid only after {@link #finish()}. */
+    /** Writes a plan into an existing, empty file. The plan is valid only after {@link #finish}. */
     public static final class Writer implements Closeable {
         private final FileChannel file;
         private final CRC32C checksum = new CRC32C();
@@ -117,9 +122,13 @@ public final class PlanFile implements Closeable {
             }
         }
 
-        /** Ends the plan, and makes it durable. */
-        public void finish() throws IOException {
-            write(null);
+        /**
+         * Ends the plan, and makes it durable.
+         *
+         * @param isComplete whether its steps undo all that the user has asked for
+         */
+        public void finish(boolean isComplete) throws IOException {
+            out.writeInt(isComplete ? END : END_OF_INCOMPLETE);
             out.writeLong(checksum.getValue());
             out.flush();
             writeProgress(file, new Progress(0, 0));
@@ -195,7 +204,8 @@ public final class PlanFile implements Closeable {
 
         /** Returns null after the last step. */
         @Nullable Step next() throws IOException {
-            byte[] key = bytes();
+            int length = in.readInt();
+            byte[] key = bytes(length);
             if (key != null) {
                 Step step = new Step(key, bytes(), in.readLong(), in.readBoolean());
                 if (anchor != null) {
@@ -204,6 +214,7 @@ public final class PlanFile implements Closeable {
                 }
                 return step;
             }
+            isComplete = length == END;
             long expected = checksum.getValue();
             if (in.readLong() != expected) {
                 throw damaged();
@@ -220,7 +231,10 @@ public final class PlanFile implements Closeable {
         }
 
         private byte @Nullable [] bytes() throws IOException {
-            int length = in.readInt();
+            return bytes(in.readInt());
+        }
+
+        private byte @Nullable [] bytes(int length) throws IOException {
             if (length > MAX_BYTES) {
                 throw damaged();
             }
@@ -316,6 +330,11 @@ public final class PlanFile implements Closeable {
         if (progress.done() <= stepsBeforeAnchor) {
             progress = new Progress(0, 0);
         }
+    }
+
+    /** Whether the steps undo all that the user has asked for. */
+    public boolean isComplete() {
+        return isComplete;
     }
 
     public long steps() {

@@ -59,8 +59,10 @@ final class ArchivedRevision implements ChangeLog.Reader {
     @Override
     public void skipped(Gap gap) {
         approaching = false;
-        warnings.accept(
-                "the archive has a gap " + gap.text() + "; a key that was written and deleted again there is restored");
+        if (deleted) {
+            warnings.accept("the archive has a gap " + gap.text()
+                    + "; a key that was written and deleted again there is restored");
+        }
     }
 
     @Override

@@ -24,6 +24,7 @@ import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.kubernetes.undo.State;
 import dev.paxoskv.node.restclient.BulkWrites;
+import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Selection;
@@ -138,7 +139,7 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
      * NoHistoryException}. Returns the revision at which they are missing.
      */
     long deletedSince(long revision, Selection selection, Consumer<KeyValue> receiver) {
-        Pages<DiffPage.Item> items = PaxosKvClient.over(client.observed(this::checkDeletions))
+        Pages<DiffPage.Item> items = PaxosKvClient.over(client.observed(ClusterKeys::checkDeletions))
                 .diff(selected(selection), DiffOptions.since(revision).onlyDeleted())
                 .items();
         items.forEach(item -> receiver.accept(Objects.requireNonNull(entry(item.key(), item.before()))));
@@ -146,12 +147,14 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
     }
 
     /** Only members that follow deletions through the history end a diff with {@code atomic}. */
-    private void checkDeletions(Answer answer) {
+    private static void checkDeletions(Answer answer) {
         requireHistory(answer);
         DiffPage page = answer.isSuccess() ? answer.as(DiffPage.class) : null;
         if (page != null && page.cursor() == null && page.atomic() == null) {
-            progress.accept("warning: this member has an older release: a key that was written between the point and"
-                    + " its deletion gets an older value, or stays missing; use an upgraded member");
+            throw new OperationFailure(
+                    OperationFailure.Kind.FAILED,
+                    "this member has an older release, which cannot find the last values of deleted keys; use an"
+                            + " upgraded member");
         }
     }
 

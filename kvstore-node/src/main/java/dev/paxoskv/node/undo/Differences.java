@@ -39,6 +39,7 @@ public final class Differences {
     private long revision;
     private String description = "";
     private boolean begun;
+    private boolean isComplete = true;
 
     /** Who made the revision to undo. */
     private Author author = Author.UNKNOWN;
@@ -70,6 +71,11 @@ public final class Differences {
         return description;
     }
 
+    /** Whether all changes that the comparison depends on are known. Otherwise a key can be missing, or have an older value. */
+    public boolean isComplete() {
+        return isComplete;
+    }
+
     /** Whether the receiver has got a difference, so that no other source can start again. */
     boolean hasBegun() {
         return begun;
@@ -77,6 +83,7 @@ public final class Differences {
 
     /** Reads the older state from the cluster, or throws a {@link NoHistoryException}. */
     void fromCluster() {
+        isComplete = true; // a backup that lacked the point may have had gaps
         revision = client.revisionAt(point);
         OptionalLong written = client.timeOf(selection.oneRevision() ? revision + 1 : revision);
         if (selection.oneRevision()) {
@@ -142,7 +149,7 @@ public final class Differences {
 
     /** Follows the keys from the point through the changes in the backup, and then through the history of the cluster. */
     private void deletionsFrom(Backup backup, boolean isOwn, Path work) throws IOException {
-        try (LastValues last = new LastValues(selection, work, this::warn)) {
+        try (LastValues last = new LastValues(selection, work, this::doubt)) {
             OptionalLong written;
             try (PastKeys state = backup.keysAt(point, Clock.systemUTC(), work)) {
                 revision = state.revision();
@@ -157,6 +164,7 @@ public final class Differences {
                 readChanges(backup, revision, work, last);
             } catch (DamagedFileException damage) {
                 warn(damage.getMessage() + "; the archive shows no writes from there on");
+                isComplete &= isOwn; // the cluster continues its own archive
             }
             Long now = isOwn ? continueInCluster(backup, Math.max(revision, last.knownUpTo()), last::add) : null;
             Difference.between(last.keys(), client.keys(selection, now), this::pass);
@@ -174,13 +182,13 @@ public final class Differences {
         String risk = "; a key that was written and deleted there gets an older value, or stays missing";
         long oldest = client.oldestRevision(selection);
         if (end < oldest) {
-            warn("neither the " + backup.kind() + " nor the cluster has the changes of revisions " + (end + 1) + " to "
+            doubt("neither the " + backup.kind() + " nor the cluster has the changes of revisions " + (end + 1) + " to "
                     + oldest + risk);
         }
         try {
             return client.deletedSince(Math.max(end, oldest), selection, deleted);
         } catch (NoHistoryException _) { // a retry could lose the same race forever
-            warn("the cluster has just compacted changes after revision " + end + ", where the " + backup.kind()
+            doubt("the cluster has just compacted changes after revision " + end + ", where the " + backup.kind()
                     + " ends" + risk);
             return null;
         }
@@ -188,7 +196,7 @@ public final class Differences {
 
     /** Damage after the revision hides only later changes, like a gap. */
     private ArchivedRevision changesOf(long undone, Backup backup, boolean isOwn, Path work) throws IOException {
-        ArchivedRevision changes = new ArchivedRevision(undone, this::warn);
+        ArchivedRevision changes = new ArchivedRevision(undone, this::doubt);
         try {
             readChanges(backup, undone - 1, work, changes);
         } catch (DamagedFileException damage) {
@@ -196,6 +204,7 @@ public final class Differences {
                 throw damage;
             }
             warn(damage.getMessage() + "; a key that was written and deleted again from there on is restored");
+            isComplete &= isOwn || !changes.hasDeleted();
         }
         if (!changes.isCovered()) {
             throw new UnreachablePointException("the " + backup.kind() + " does not have the changes of revision "
@@ -237,7 +246,7 @@ public final class Differences {
                         + ", or is already undone");
             }
         } else {
-            description = point.describe(revision) + (point instanceof PointInTime.Revision ? ", " + when : "");
+            description = point instanceof PointInTime.Time ? point.describe(revision) : "revision " + revision + ", " + when;
             if (selection.followsDeletions() && !begun) {
                 warn("there is no deletion of " + selected() + " to undo; check the spelling and the point"
                         + (selection.oneKey() ? ", or use --prefix" : ""));
@@ -257,6 +266,11 @@ public final class Differences {
         return selection.oneKey()
                 ? "the key " + name
                 : selection.prefix().length == 0 ? "a key" : "a key with the prefix " + name;
+    }
+
+    private void doubt(String text) {
+        isComplete = false;
+        warn(text);
     }
 
     private void warn(String text) {

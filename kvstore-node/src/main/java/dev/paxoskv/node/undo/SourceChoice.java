@@ -59,10 +59,8 @@ public record SourceChoice(
                         ? new OperationFailure(Kind.FAILED, missing.getMessage() + otherWays(backup))
                         : missing;
             }
-            String used = isArchive
-                    ? "the cluster's times, which are exact to a second. In the archive, "
-                    : "the cluster's history instead of the snapshot, because ";
-            progress.accept("warning: used " + used + missing.getMessage());
+            progress.accept("used the cluster's history instead of the " + backup.kind() + ", because "
+                    + missing.getMessage());
         }
     }
 

@@ -53,6 +53,7 @@ public final class StateBeforeDeletion<T> {
     private long present;
 
     private @Nullable T result;
+    private boolean isComplete = true;
 
     public StateBeforeDeletion(
             Consumer<String> progress, ClusterKeys client, BackupSource backups, Target target, Use<T> use) {
@@ -85,6 +86,11 @@ public final class StateBeforeDeletion<T> {
         return result;
     }
 
+    /** Whether the state is the one that was asked for. It is an older one if the archive does not show the deletion. */
+    public boolean isComplete() {
+        return isComplete;
+    }
+
     /** Chooses the source as {@link SourceChoice} does for other keys. */
     private void useEither(Backup backup, @Nullable PointInTime to) throws IOException {
         boolean clusterFirst = backup instanceof Archive && !(to instanceof PointInTime.Time);
@@ -102,7 +108,7 @@ public final class StateBeforeDeletion<T> {
             if (clusterFirst || !useCluster(to)) {
                 throw missing;
             }
-            progress.accept("warning: used the cluster's history, because " + missing.getMessage());
+            progress.accept("used the cluster's history, because " + missing.getMessage());
         }
     }
 
@@ -119,7 +125,10 @@ public final class StateBeforeDeletion<T> {
                 result = use.of(client.state(revision), revision, point);
             }
             return found.isPresent();
-        } catch (NoHistoryException _) {
+        } catch (NoHistoryException missing) {
+            if (!backups.isGiven() && !missing.problem().code().equals("compacted")) {
+                throw OperationFailure.of(missing.problem().asException(false));
+            }
             return false;
         }
     }
@@ -161,6 +170,7 @@ public final class StateBeforeDeletion<T> {
         }
         if ((log.isCut || end.isEmpty()) && log.reached > 0 && !log.deletions.endsDeleted()) {
             useIfAlive(archive, log.reached, ". The archive does not show the deletion, so later changes are unknown");
+            isComplete = result == null;
         }
         OptionalLong lastGood = log.deletions.lastGoodRevision();
         if (result == null && lastGood.isPresent()) {
@@ -211,7 +221,7 @@ public final class StateBeforeDeletion<T> {
     }
 
     private static String describe(@Nullable PointInTime to, long revision, OptionalLong written) {
-        if (to != null && !(to instanceof PointInTime.Revision)) {
+        if (to instanceof PointInTime.Time) {
             return to.describe(revision);
         }
         return "revision " + revision

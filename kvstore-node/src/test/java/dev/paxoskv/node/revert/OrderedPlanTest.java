@@ -78,7 +78,7 @@ class OrderedPlanTest {
             plan.add(0, List.of(step("g", true), step("h", false)));
             plan.add(1, List.of(step("N", true)));
             plan.add(2, List.of(step("z", false)));
-            plan.finish();
+            plan.finish(true);
         }
         return file;
     }

@@ -19,14 +19,14 @@ public final class PlanTargets {
             try (PlanFile.Writer plan = new PlanFile.Writer(file, "cluster")) {
                 plan.add(new Step(new byte[] {'a'}, new byte[] {1, 2}, 0, true));
                 plan.add(new Step(new byte[] {'b'}, null, 7, false));
-                plan.finish();
+                plan.finish(true);
             }
             byte[] plain = Files.readAllBytes(file);
             PlanFile.Anchor anchor = new PlanFile.Anchor(new byte[] {'b'}, new byte[] {3}, 7, 1);
             try (PlanFile.Writer plan = new PlanFile.Writer(file, "cluster", anchor)) {
                 plan.add(0, List.of(new Step(new byte[] {'a'}, new byte[] {1, 2}, 0, true)));
                 plan.add(1, List.of(new Step(anchor.key(), anchor.value(), 0, true)));
-                plan.finish();
+                plan.finish(true);
             }
             return List.of(new FuzzTarget(
                     "plan of a revert",

@@ -97,7 +97,7 @@ class RevertModelTest {
                 for (Difference difference : differences) {
                     plan.add(difference.undo());
                 }
-                plan.finish();
+                plan.finish(true);
             }
             return file;
         }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.cli.client.DecodeOptions;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.PointArguments;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
@@ -31,7 +32,8 @@ import picocli.CommandLine.Option;
         description = "Show which keys were created, changed or deleted since a point in time.",
         footer = """
                 The command compares values and leases. Each line says 'created', 'changed' or 'deleted', and names \
-                the key. With -o wide, it also has the old and the current value.
+                the key. With -o wide, it also has the old and the current value. The command exits with 4 if \
+                changes that it needs are unknown, as in a gap of an archive.
 
                 Examples:
                   paxoskv diff --prefix app/ --from 41
@@ -72,6 +74,10 @@ public final class DiffCommand extends ClientCommand {
             new SourceChoice(console.err()::println, client, past.source(console), differences).compare();
             console.out().flush();
             console.err().println("compared with " + differences.description());
+            if (!differences.isComplete()) {
+                throw new CommandFailure(
+                        ExitCode.CONFLICT, "the list may be incomplete, because some changes since the point are unknown");
+            }
         }
         return ExitCode.OK;
     }

@@ -60,13 +60,15 @@ final class KeyPlan {
         }
     }
 
-    /** Shows the plan, writes it to a file, and returns the number of its writes. */
-    long into(Path file, Past past, Selection selection, PointInTime point) throws IOException {
+    /** Shows the plan, and writes it to a file. */
+    Planned into(Path file, Past past, Selection selection, PointInTime point) throws IOException {
         Differences differences;
+        boolean isComplete;
         try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
             differences = new Differences(console.err()::println, client, selection, point, each -> add(plan, each));
             new SourceChoice(console.err()::println, client, past.source(console), differences).compare();
-            plan.finish();
+            isComplete = omitted() == 0 && differences.isComplete();
+            plan.finish(isComplete);
         }
         report.omitted(seen);
         long revision = differences.revision();
@@ -79,7 +81,7 @@ final class KeyPlan {
                 revision,
                 planned);
         console.err().println("the plan goes back to " + differences.description());
-        checkComplete();
+        checkComplete(differences);
         if (!size.isOneTransaction()) {
             console.err()
                     .println(
@@ -87,7 +89,7 @@ final class KeyPlan {
         } else if (size.steps() > 1) {
             console.err().println("the plan fits one transaction");
         }
-        return size.steps();
+        return new Planned(size.steps(), isComplete);
     }
 
     private void add(PlanFile.Writer plan, Difference difference) {
@@ -125,10 +127,16 @@ final class KeyPlan {
         return planned(action) == 0 ? "" : ", " + planned(action) + text;
     }
 
-    private void checkComplete() {
-        long omitted = planned(Action.KEEP) + planned(Action.SKIP);
-        if (atomic && omitted > 0) {
-            throw notAtomic(omitted + " of " + seen + " keys have a later change or a lease");
+    private long omitted() {
+        return planned(Action.KEEP) + planned(Action.SKIP);
+    }
+
+    private void checkComplete(Differences differences) {
+        if (atomic && omitted() > 0) {
+            throw notAtomic(omitted() + " of " + seen + " keys have a later change or a lease");
+        }
+        if (atomic && !differences.isComplete()) {
+            throw notAtomic("some changes since the point are unknown");
         }
         if (atomic && !size.isOneTransaction()) {
             throw notAtomic("the plan exceeds one transaction (128 keys, 1.5 MiB)");
@@ -138,6 +146,9 @@ final class KeyPlan {
                     .println(
                             "warning: this undoes " + (size.steps() == 0 ? "nothing" : "only a part")
                                     + " of the revision, because of later changes; --atomic fails instead, and --to also undoes those");
+        }
+        if (planned(Action.SKIP) > 0) {
+            console.err().println("warning: keys that had or have a lease stay as they are, without --include-leased");
         }
     }
 

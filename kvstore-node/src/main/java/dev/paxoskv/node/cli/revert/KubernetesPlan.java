@@ -45,27 +45,28 @@ record KubernetesPlan(
 
     private record Made(UndoPlan plan, long revision, String point) {}
 
-    /** Shows the plan, writes it to a file, and returns the number of its writes. */
-    long into(Path file) throws IOException {
+    /** Shows the plan, and writes it to a file. */
+    Planned into(Path file) throws IOException {
         try (LastValues values = new LastValues(Selection.below(target.prefix()), past.workDirectory(), _ -> {})) {
             StateBeforeDeletion.Use<Made> planning = (then, revision, point) -> {
                 UndoPlan plan = Planner.plan(target, revision, then, client.state(null), values::add);
                 return new Made(plan, revision, point);
             };
-            Made made = new StateBeforeDeletion<>(
-                            console.err()::println, client, past.source(console), target, planning)
-                    .use(to);
+            StateBeforeDeletion<Made> state =
+                    new StateBeforeDeletion<>(console.err()::println, client, past.source(console), target, planning);
+            Made made = state.use(to);
+            boolean isComplete = state.isComplete() && made.plan().isComplete();
             if (!report.isDryRun()) {
-                write(made, values, file);
+                write(made, values, file, isComplete);
             }
             show(made);
-            return total(made.plan(), Outcome.RESTORE);
+            return new Planned(total(made.plan(), Outcome.RESTORE), isComplete);
         } catch (Refusal refusal) {
             throw new CommandFailure(ExitCode.CONFLICT, "nothing was changed, because " + refusal.getMessage());
         }
     }
 
-    private void write(Made made, LastValues values, Path file) throws IOException {
+    private void write(Made made, LastValues values, Path file, boolean isComplete) throws IOException {
         PlanFile.Anchor anchor = new PlanFile.Anchor(
                 target.key(),
                 values.valueOf(target.key()),
@@ -82,7 +83,7 @@ record KubernetesPlan(
                                     .toList());
                 }
             }
-            writer.finish();
+            writer.finish(isComplete);
         }
     }
 

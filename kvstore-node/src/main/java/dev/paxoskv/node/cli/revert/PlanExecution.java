@@ -10,6 +10,7 @@ import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.PlanFile.Progress;
+import dev.paxoskv.node.shell.ShellWord;
 import dev.paxoskv.node.undo.ClusterKeys;
 import dev.paxoskv.node.undo.KubernetesWrites;
 import java.io.IOException;
@@ -27,6 +28,7 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
     /** Returns the exit code. */
     int run(Path file) throws IOException {
         Progress end;
+        boolean isComplete;
         try (PlanFile plan = PlanFile.open(file)) {
             String cluster = client.clusterId();
             if (!plan.cluster().equals(cluster)) {
@@ -36,9 +38,13 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
             }
             execute(plan, file);
             end = plan.progress();
+            isComplete = plan.isComplete();
         }
         Files.delete(file);
         report.result(end.done() - end.left(), end.left());
+        if (!isComplete) {
+            throw Planned.incomplete();
+        }
         return end.left() == 0 ? ExitCode.OK : ExitCode.CONFLICT;
     }
 
@@ -96,6 +102,6 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
         return new OperationFailure(
                 failure.kind(),
                 failure.getMessage() + "\n" + plan.progress().done() + " of " + plan.steps()
-                        + " keys are done; to continue, run: paxoskv revert --resume " + file);
+                        + " keys are done; to continue, run: paxoskv revert --resume " + ShellWord.of(file));
     }
 }

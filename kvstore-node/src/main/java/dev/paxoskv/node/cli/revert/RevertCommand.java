@@ -12,6 +12,7 @@ import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.kubernetes.undo.Target;
 import dev.paxoskv.node.revert.Selection;
+import dev.paxoskv.node.shell.ShellWord;
 import dev.paxoskv.node.undo.ClusterKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "revert",
         customSynopsis = {
-            "paxoskv revert [OPTION...] (KEY | --prefix=TEXT) (--to=POINT | --snapshot=FILE)",
+            "paxoskv revert [OPTION...] (KEY | --prefix=TEXT | --all) (--to=POINT | --snapshot=FILE)",
             "       paxoskv revert [OPTION...] --undo=REVISION [KEY | --prefix=TEXT]",
             "       paxoskv revert [OPTION...] (--namespace=NAME | --crd=PLURAL.GROUP)",
             "       paxoskv revert [OPTION...] --resume=FILE"
@@ -38,9 +39,10 @@ import picocli.CommandLine.Option;
         description = "Restore keys to an earlier state, or undo one revision.",
         footer = """
                 The command shows its plan and asks for confirmation. It exits with 1 if you do not confirm. It \
-                exits with 4 if it did not revert some keys, because they changed after the plan was made, or are \
-                too large for a conditional write. It lists those keys, and has reverted the others. Keys that the \
-                plan lists as 'keep' or 'skip' do not affect the exit code.
+                exits with 4 if it has not undone everything, and has then reverted the other keys. That is the case \
+                for keys that the plan lists as 'keep' or 'skip', for Kubernetes objects that cannot return, if \
+                changes that the plan needs are unknown, and for keys that changed after the plan was made, or are too \
+                large for a conditional write. A dry run exits with 4 if its plan is incomplete.
 
                 The plan of --undo names the author of the revision. --authors adds who changed each key last, which \
                 costs one request per key. By default, a terminal shows the known authors of the first 20 keys.
@@ -116,8 +118,8 @@ public final class RevertCommand extends ClientCommand {
 
     /** Makes a plan. */
     private interface Planning {
-        /** Shows the plan, writes it to an empty file unless this is a dry run, and returns the number of its writes. */
-        long into(Path file) throws IOException;
+        /** Shows the plan, and writes it to an empty file unless this is a dry run. */
+        Planned into(Path file) throws IOException;
     }
 
     public RevertCommand(Console console) {
@@ -155,13 +157,16 @@ public final class RevertCommand extends ClientCommand {
         if (ofKubernetes && (ofKeys || authors.isShown(false))) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--namespace and --crd select their keys: omit KEY, --prefix, --undo, --only-deleted, --atomic,"
+                    "--namespace and --crd select their keys: omit KEY, --prefix, --all, --undo, --only-deleted, --atomic,"
                             + " --include-leased and --authors");
         }
         if (resume == null && !ofKubernetes && !keys.namesKeys()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "give a KEY, --prefix or --undo; use --prefix '' for all keys, and --namespace or --crd for Kubernetes");
+                    "give a KEY, --prefix or --undo; use --all for all keys, and --namespace or --crd for Kubernetes");
+        }
+        if (keys.hasEmptyPrefix()) {
+            throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty; to revert all keys, give --all");
         }
     }
 
@@ -187,8 +192,11 @@ public final class RevertCommand extends ClientCommand {
         Runtime.getRuntime().addShutdownHook(discard);
         boolean confirmed = false;
         try {
-            long writes = planning.into(file);
-            confirmed = !dryRun && writes > 0 && confirm(writes);
+            Planned plan = planning.into(file);
+            confirmed = !dryRun && plan.writes() > 0 && confirm(plan.writes());
+            if (!confirmed && !plan.isComplete()) {
+                throw Planned.incomplete();
+            }
         } finally {
             if (!confirmed || atomic) {
                 Files.deleteIfExists(file);
@@ -202,7 +210,7 @@ public final class RevertCommand extends ClientCommand {
         if (file == null) {
             return ExitCode.OK;
         }
-        console.err().println("if this is interrupted, continue with: paxoskv revert --resume " + file);
+        console.err().println("if this is interrupted, continue with: paxoskv revert --resume " + ShellWord.of(file));
         return execution.run(file);
     }
 

@@ -17,8 +17,11 @@ final class SelectionOptions {
     @Parameters(arity = "0..1", paramLabel = "KEY", description = "Select only this key.")
     private @Nullable String key;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Select the keys with this prefix; '' for all.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Select the keys with this prefix.")
     private @Nullable String prefix;
+
+    @Option(names = "--all", description = "Select all keys.")
+    private boolean all;
 
     @Option(
             names = "--only-deleted",
@@ -35,7 +38,12 @@ final class SelectionOptions {
 
     /** Whether the arguments say which keys are meant. */
     boolean namesKeys() {
-        return key != null || prefix != null || undo != null;
+        return key != null || prefix != null || undo != null || all;
+    }
+
+    /** Whether the prefix selects all keys although the user has not said so, as with a variable that is not set. */
+    boolean hasEmptyPrefix() {
+        return prefix != null && prefix.isEmpty() && !all;
     }
 
     boolean isGiven() {
@@ -47,6 +55,9 @@ final class SelectionOptions {
             throw new CommandFailure(ExitCode.USAGE, "give either a KEY that is not empty, or --prefix");
         }
         String start = key != null ? key : Objects.requireNonNullElse(prefix, "");
+        if (all && !start.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "--all selects all keys: omit KEY and --prefix");
+        }
         return new Selection(start.getBytes(UTF_8), key != null, onlyDeleted, undo != null);
     }
 

@@ -24,8 +24,17 @@ public record UndoPlan(
     /** One generation of objects. The keys of a group belong in one transaction. */
     public record Stage(List<List<byte[]>> groups) {}
 
-    /** A warning about some objects. If it has none, it is about the whole plan. */
-    public record Warning(List<ObjectKey> objects, String text) {
+    /** Whether each object that the deletion has removed returns, or is not needed. */
+    public boolean isComplete() {
+        return losses.isEmpty() && warnings.stream().noneMatch(Warning::isOmission);
+    }
+
+    /**
+     * A warning about some objects. If it has none, it is about the whole plan.
+     *
+     * @param isOmission whether the objects do not return
+     */
+    public record Warning(List<ObjectKey> objects, String text, boolean isOmission) {
         /** Returns a line that names at most this many objects. */
         public String line(int limit) {
             String names =

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.kubernetes.undo;
 
 import dev.paxoskv.node.kubernetes.undo.UndoPlan.Outcome;
+import dev.paxoskv.node.shell.ShellWord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -137,13 +138,13 @@ final class Verdicts {
         ObjectKey namespace = ObjectKey.clusterWide(ObjectKey.NAMESPACES, key.namespace());
         if (!key.namespace().isEmpty() && !isOpen(namespace)) {
             return Optional.of("its namespace is gone or terminating. If it was deleted later, first run revert"
-                    + " --namespace " + key.namespace());
+                    + " --namespace " + ShellWord.of(key.namespace()));
         }
         ObjectKey crd = ObjectKey.clusterWide(ObjectKey.CRDS, key.resource());
         StoredObject definition = current.get(crd);
         if (key.hasGroup() && (definition != null || old.get(crd) != null) && !isOpen(crd)) {
             return Optional.of(
-                    "its CRD is gone or terminating. If it was deleted later, first run revert --crd " + crd.name());
+                    "its CRD is gone or terminating. If it was deleted later, first run revert --crd " + ShellWord.of(crd.name()));
         }
         // One such object would make each list of its resource fail.
         if (definition != null

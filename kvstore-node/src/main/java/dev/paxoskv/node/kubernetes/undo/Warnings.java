@@ -25,7 +25,8 @@ final class Warnings {
             lines.add(new Warning(
                     List.of(),
                     "stop the operator of " + target + " until this command has ended. Otherwise it can create new"
-                            + " Secrets and empty volumes before the old ones return"));
+                            + " Secrets and empty volumes before the old ones return",
+                    false));
         }
         lines.addAll(describe(
                 groups.stream()
@@ -34,9 +35,10 @@ final class Warnings {
                         .filter(first -> !first.owners().isEmpty()),
                 _ -> Stream.of(
                         "returns together with objects that it owns. Restart kube-controller-manager first, because"
-                                + " its garbage collector remembers deleted owners, and could delete these again")));
-        lines.addAll(describe(groups.stream().flatMap(List::stream), each -> ofReturning(each, hazards)));
-        lines.addAll(describe(old.all().stream(), each -> ofOthers(target, each, current, dependencies)));
+                                + " its garbage collector remembers deleted owners, and could delete these again"),
+                false));
+        lines.addAll(describe(groups.stream().flatMap(List::stream), each -> ofReturning(each, hazards), false));
+        lines.addAll(describe(old.all().stream(), each -> ofOthers(target, each, current, dependencies), true));
         return lines;
     }
 
@@ -87,13 +89,13 @@ final class Warnings {
     }
 
     private static List<Warning> describe(
-            Stream<StoredObject> objects, Function<StoredObject, Stream<String>> warnings) {
+            Stream<StoredObject> objects, Function<StoredObject, Stream<String>> warnings, boolean areOmissions) {
         Map<String, List<ObjectKey>> affected = new TreeMap<>();
         objects.forEach(object -> warnings.apply(object)
                 .forEach(text ->
                         affected.computeIfAbsent(text, _ -> new ArrayList<>()).add(object.key())));
         return affected.entrySet().stream()
-                .map(each -> new Warning(each.getValue(), each.getKey()))
+                .map(each -> new Warning(each.getValue(), each.getKey(), areOmissions))
                 .toList();
     }
 }

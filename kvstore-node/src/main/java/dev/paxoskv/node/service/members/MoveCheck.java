@@ -7,6 +7,7 @@ import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.replica.ClusterView;
 import dev.paxoskv.node.replica.NodeAdmin;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
+import dev.paxoskv.node.shell.ShellWord;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -85,7 +86,7 @@ final class MoveCheck {
                 "the running member " + moving.name() + " does not answer at " + address
                         + ", and without it the cluster has only " + others + " of the " + quorum
                         + " voters that a quorum needs. First start the other voters at their listed addresses, or add one."
-                        + " If the address is right, run 'paxoskv member update " + moving.id() + " --peer " + address
-                        + " --force': the cluster then stops until the member runs there");
+                        + " If the address is right, and the cluster may stop until the member runs there, run: paxoskv"
+                        + " member update " + moving.id() + " --peer " + ShellWord.of(address) + " --force");
     }
 }

@@ -76,6 +76,12 @@ class NamespaceUndoTest extends HttpTestBase {
         return run;
     }
 
+    private static CommandLineRun incomplete(CommandLineRun run) {
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(run.errors()).contains("the revert is incomplete");
+        return run;
+    }
+
     private String refused(String options, int exitCode) {
         long before = store.applied().revision();
         CommandLineRun run = revert(options);
@@ -172,7 +178,7 @@ class NamespaceUndoTest extends HttpTestBase {
                 """);
         assertRestored();
         remove(CHILD, LATE);
-        assertThat(refused(UNDO, ExitCode.OK)).contains("the namespace shop is back already");
+        assertThat(refused(UNDO, ExitCode.CONFLICT)).contains("the namespace shop is back already", "incomplete");
     }
 
     @Test
@@ -216,7 +222,7 @@ class NamespaceUndoTest extends HttpTestBase {
         archiving.step();
         deleteNamespace();
 
-        assertThat(done(revert(compactedWithArchive())).errors())
+        assertThat(incomplete(revert(compactedWithArchive())).errors())
                 .contains("back to revision 7. ", "later changes are unknown");
         assertRestored();
     }
@@ -231,7 +237,7 @@ class NamespaceUndoTest extends HttpTestBase {
         archiving.step();
         assertThat(Archiving.open(files).catalog().gaps()).hasSize(1);
 
-        assertThat(done(revert(compactedWithArchive())).errors())
+        assertThat(incomplete(revert(compactedWithArchive())).errors())
                 .contains("back to revision 7. ", "later changes are unknown");
         assertRestored();
     }
@@ -302,7 +308,8 @@ class NamespaceUndoTest extends HttpTestBase {
         write(Manifest.service("other/thief", "{'clusterIP': '10.96.0.5'}"));
 
         assertThat(refused(resume, ExitCode.CONFLICT)).contains("10.96.0.5 now belongs to services other/thief");
-        assertThat(done(revert(UNDO)).text()).contains("cannot return: services shop/web: its cluster IP 10.96.0.5");
+        assertThat(incomplete(revert(UNDO)).text())
+                .contains("cannot return: services shop/web: its cluster IP 10.96.0.5");
         assertThat(exists(SERVICE)).isFalse();
     }
 

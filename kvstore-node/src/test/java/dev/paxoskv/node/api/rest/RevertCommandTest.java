@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,13 @@ class RevertCommandTest extends HttpTestBase {
     private static String done(String command) {
         CommandLineRun run = paxoskv(command);
         assertThat(run.exitCode()).as(run.errors()).isZero();
+        return run.text();
+    }
+
+    private static String incomplete(String command) {
+        CommandLineRun run = paxoskv(command);
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(run.errors()).contains("the revert is incomplete");
         return run.text();
     }
 
@@ -122,7 +130,8 @@ class RevertCommandTest extends HttpTestBase {
         done("put lock/a owner --lease 0000000000000007");
         done("del lock/a");
 
-        assertThat(done("revert --prefix lock/ --to 2 --yes")).contains("skip\tlock/a", "1 with a lease");
+        incomplete("revert --prefix lock/ --to 2 --dry-run");
+        assertThat(incomplete("revert --prefix lock/ --to 2 --yes")).contains("skip\tlock/a", "1 with a lease");
         assertThat(paxoskv("get lock/a").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
 
         done("revert --prefix lock/ --to 2 --yes --include-leased");
@@ -156,6 +165,48 @@ class RevertCommandTest extends HttpTestBase {
         } finally {
             Files.deleteIfExists(plan);
         }
+    }
+
+    @Test
+    void aResumedPlanRemembersThatItIsIncomplete() {
+        store.write(new Operation.GrantLease(7, 600)).join();
+        put("app/a", "1");
+        put("app/b", "2");
+        done("put app/lock owner --lease 0000000000000007");
+        done("del --prefix app/");
+        done("quota set app/ --max-keys 1");
+        Path work = directory.resolve("$(date)");
+        String errors = paxoskv("revert --undo 5 --yes --work-dir " + work).errors();
+        Path plan = Objects.requireNonNull(work.toFile().listFiles())[0].toPath();
+        assertThat(errors).contains("continue with: paxoskv revert --resume '" + plan + "'", "run: paxoskv revert --resume '");
+        done("quota remove app/");
+
+        assertThat(incomplete("revert --resume " + plan)).isEqualTo("reverted 2 keys\n");
+    }
+
+    @Test
+    void revertsAllKeysOnRequest() {
+        makeMistakes();
+
+        assertThat(done("revert --all --to 1 --yes")).endsWith("reverted 3 keys\n");
+        assertThat(done("keys")).isEmpty();
+    }
+
+    @Test
+    void keepsAWriteFromJustBeforeTheTime() {
+        Instant second = Instant.parse("2026-03-01T10:40:00Z");
+        store.dateWrites(second.minusSeconds(60).toEpochMilli());
+        put("app/a", "1");
+        store.dateWrites(second.toEpochMilli() + 100);
+        put("app/b", "good");
+        store.dateWrites(second.toEpochMilli() + 600);
+        put("app/a", "wrong");
+
+        CommandLineRun run = paxoskv("revert --prefix app/ --yes --to " + second.plusMillis(400));
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(run.errors()).contains("revisions 3 to 4");
+        assertThat(done("get app/b")).isEqualTo("good");
     }
 
     @Test
@@ -281,6 +332,9 @@ class RevertCommandTest extends HttpTestBase {
                 "a --prefix a --to 4",
                 "--resume x --only-deleted",
                 "--to 4",
+                "--prefix= --to 4",
+                "--prefix= --undo 5",
+                "--all --prefix app/ --to 4",
                 "--prefix app/",
                 "--prefix app/ --to 0",
                 "--resume x --to 4",
@@ -328,8 +382,8 @@ class RevertCommandTest extends HttpTestBase {
         done("compact " + (compacted ? 9 : 4));
         String undo = "revert --undo 5 --yes --archive " + location + " --work-dir " + directory;
 
-        assertThat(done(undo)).startsWith("restore\ta\nkeep\tb\nkeep\tc\nundo revision 5: 1 to restore");
-        assertThat(done(undo)).contains("0 to restore, 0 to reset, 0 to delete, 2 with a later change");
+        assertThat(incomplete(undo)).startsWith("restore\ta\nkeep\tb\nkeep\tc\nundo revision 5: 1 to restore");
+        assertThat(incomplete(undo)).contains("0 to restore, 0 to reset, 0 to delete, 2 with a later change");
         assertThat(done("diff --from 9 -o wide")).isEqualTo("created\ta\t-\t1\n");
     }
 
@@ -414,6 +468,7 @@ class RevertCommandTest extends HttpTestBase {
                 paxoskv("revert a --to 2 --only-deleted --yes --archive " + location + " --work-dir " + directory);
 
         assertThat(run.errors()).contains("has a gap", "revisions 5 to 6");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFLICT);
         assertThat(done("get a")).isEqualTo("last");
         assertThat(directory.toFile().list()).containsExactly("archive");
     }

@@ -39,6 +39,13 @@ class SnapshotUndoTest extends HttpTestBase {
         return run.text();
     }
 
+    private static String incomplete(String command) {
+        CommandLineRun run = paxoskv(command);
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(run.errors()).contains("the revert is incomplete");
+        return run.text();
+    }
+
     private static String rejected(String options) {
         CommandLineRun run = paxoskv("revert --yes " + options);
         assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.ERROR);
@@ -71,13 +78,18 @@ class SnapshotUndoTest extends HttpTestBase {
         assertThat(done("diff" + snapshot).lines())
                 .containsExactly("deleted\tapp/a", "changed\tapp/b", "created\tapp/c");
 
+        assertThat(paxoskv("diff --only-deleted" + snapshot).exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(paxoskv("revert --prefix app/ --only-deleted --atomic --yes" + snapshot)
+                        .errors())
+                .contains("nothing was changed");
         assertThat(paxoskv("revert --prefix app/ --only-deleted --yes" + snapshot)
                         .errors())
                 .containsSubsequence(
                         "neither the snapshot nor the cluster has the changes of revisions 4 to 6",
                         "the plan goes back to revision 3",
                         "taken at " + Times.local(ArchivedCluster.START),
-                        "later changes are unknown");
+                        "later changes are unknown",
+                        "the revert is incomplete");
         assertThat(done("get --prefix app/")).isEqualTo("app/a\t1\n" + AFTER_THE_MISTAKE);
 
         done("revert --prefix app/ --yes" + snapshot);
@@ -93,7 +105,7 @@ class SnapshotUndoTest extends HttpTestBase {
                     .as(point)
                     .contains("ends at revision 3", "without a point", "an archive that", "reaches back to revision 6");
         }
-        assertThat(done("revert --undo 3 --dry-run" + snapshot)).startsWith("keep\tapp/b\n");
+        assertThat(incomplete("revert --undo 3 --dry-run" + snapshot)).startsWith("keep\tapp/b\n");
     }
 
     @Test
@@ -129,7 +141,7 @@ class SnapshotUndoTest extends HttpTestBase {
                 .join();
         Files.copy(other.snapshot(), directory.resolve("other"));
 
-        assertThat(done("revert --undo 2 --dry-run --from-cluster 00000000000000ab --snapshot "
+        assertThat(incomplete("revert --undo 2 --dry-run --from-cluster 00000000000000ab --snapshot "
                         + directory.resolve("other")))
                 .startsWith("delete\ta\nkeep\tb\n");
     }

@@ -9,6 +9,7 @@ import dev.paxoskv.node.archive.ArchivedCluster;
 import dev.paxoskv.node.archive.Archiving;
 import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.revert.Mistakes;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -122,10 +123,12 @@ class UndoModesTest extends HttpTestBase {
             command.add("--prefix");
         }
         command.add(new String(keys.prefix(), UTF_8));
+        command.add("--all=" + (keys.prefix().length == 0));
         command.add("--only-deleted=" + keys.onlyDeleted());
         command.add("--include-leased=" + model.includeLeased());
         CommandLineRun run = CommandLineRun.of(command.toArray(String[]::new));
-        assertThat(run.exitCode()).as(run.errors()).isZero();
+        boolean omitsKeys = run.text().lines().anyMatch(line -> line.startsWith("keep\t") || line.startsWith("skip\t"));
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(omitsKeys ? ExitCode.CONFLICT : ExitCode.OK);
         assertThat(run.errors()).doesNotContain("not atomic");
         return run.errors();
     }

@@ -93,6 +93,12 @@ class MoveCheckTest {
     }
 
     @Test
+    void theAdvisedCommandQuotesTheAddress() {
+        voters(2);
+        assertThatThrownBy(() -> move(2, "[::2]:1", false)).hasMessageEndingWith("--peer '[::2]:1' --force");
+    }
+
+    @Test
     void oneOfTwoVotersMovesByForce() {
         voters(2);
         assertStays(2, "new:2");
