@@ -168,6 +168,19 @@ public final class Catalog {
                         + " to give up the points that need it");
     }
 
+    /** Describes each loss of files that the names of the others reveal. */
+    public List<String> losses() {
+        List<String> losses = new ArrayList<>();
+        gaps.stream()
+                .filter(gap -> gap.cause() == Gap.Cause.MISSING)
+                .forEach(gap -> losses.add("there is a gap " + gap.text()));
+        missingBase().ifPresent(losses::add);
+        if (!knowsItsEnd()) {
+            losses.add(Head.LOST);
+        }
+        return losses;
+    }
+
     List<Part.Start> starts() {
         return starts;
     }

@@ -24,13 +24,7 @@ public record Verification(int snapshots, long commands, Duration replayTime, lo
         for (RestoreWindow window : catalog.windows()) {
             run.verify(window);
         }
-        catalog.gaps().stream()
-                .filter(gap -> gap.cause() == Gap.Cause.MISSING)
-                .forEach(gap -> run.problems.add("there is a gap " + gap.text()));
-        catalog.missingBase().ifPresent(run.problems::add);
-        if (!catalog.knowsItsEnd()) {
-            run.problems.add(Head.LOST);
-        }
+        run.problems.addAll(catalog.losses());
         return new Verification(run.snapshots, run.commands, run.replayTime, run.hashes, List.copyOf(run.problems));
     }
 

@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -109,5 +110,12 @@ public final class ArchiveInput {
     /** Returns a time for programs: RFC 3339, in UTC. */
     static String time(long millis) {
         return Instant.ofEpochMilli(millis).toString();
+    }
+
+    /** Fails if there is a problem. */
+    static void requireIntact(List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new CommandFailure(ExitCode.ERROR, "the archive is damaged\n  " + String.join("\n  ", problems));
+        }
     }
 }

@@ -10,6 +10,7 @@ import dev.paxoskv.node.archive.LoadedSnapshot;
 import dev.paxoskv.node.archive.Part;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.HashCheckOption;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Option;
 @Command(name = "log", description = "Print who changed which keys, and when.", footer = """
                 Each line has the time, the revision, the user, the request, 'put' or 'delete', and the key, \
                 separated by tabs. The oldest change is first. The user is '-' if the client had not logged in. The \
-                formats 'wide', 'json' and 'yaml' also have the new values.
+                formats 'wide', 'json' and 'yaml' also have the new values. The command exits with 1 if the archive \
+                has a gap in the period.
 
                 For a snapshot, the command prints the history that was not yet compacted. Times are then exact to a \
                 second, and an unknown field is '-', or is missing in JSON.
@@ -113,6 +115,10 @@ final class ArchiveLogCommand implements Callable<Integer> {
                                     .orElse(backup.start())
                             + end.map(point -> " to " + ArchiveInput.describe(point, now))
                                     .orElse("") + "; " + backup.end());
+            if (printer.isIncomplete) {
+                throw new CommandFailure(
+                        ExitCode.ERROR, "the list is incomplete, because the archive has a gap in that period");
+            }
         });
         return ExitCode.OK;
     }
@@ -125,6 +131,7 @@ final class ArchiveLogCommand implements Callable<Integer> {
 
     private final class Printer implements ChangeLog.Reader {
         private long hidden;
+        private boolean isIncomplete;
 
         @Override
         public void administered(ChangeLog.Administration change) {
@@ -162,6 +169,7 @@ final class ArchiveLogCommand implements Callable<Integer> {
         @Override
         public void skipped(Gap gap) {
             console.err().println("warning: the archive has no changes " + gap.text());
+            isIncomplete |= gap.cause() != Gap.Cause.PENDING;
         }
     }
 

@@ -14,6 +14,7 @@ import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
 import dev.paxoskv.node.input.Sizes;
 import dev.paxoskv.node.input.Times;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Mixin;
 
 /** {@code paxoskv archive status LOCATION}: shows what can be restored, from the names of the files. */
 @Command(name = "status", description = "Show the times that an archive can restore, and its gaps.", footer = """
-                The command does not check the content of the files. For that, use 'paxoskv archive verify'.
+                The command exits with 1 if a file is missing. It does not check the content of the files. For that, \
+                use 'paxoskv archive verify'.
 
                 JSON fields: cluster_id, earliest_time, latest_time, first_revision, first_log_index, \
                 last_log_index, gaps, bytes, snapshots, segments, end_known, start_missing, windows, clock_jumps, \
@@ -67,7 +69,8 @@ final class ArchiveStatusCommand implements Callable<Integer> {
             ObjectNode json = json(archive);
             encryption.ifPresent(known -> SnapshotReport.withEncryption(json, known));
             output.print(console, lines, () -> json);
-            maxAge.check(archive, System.currentTimeMillis());
+            ArchiveInput.requireIntact(archive.catalog().losses());
+            maxAge.check(archive, System.currentTimeMillis(), Duration.ZERO);
         });
         return ExitCode.OK;
     }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.Verification;
 import dev.paxoskv.node.cli.client.OutputJson;
-import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.input.Times;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,7 +21,8 @@ import picocli.CommandLine.Mixin;
         name = "verify",
         description = "Replay a whole archive, and compare its hashes with those that the cluster recorded.",
         footer = """
-                The command exits with 1 if a file is missing, truncated or changed.
+                The command exits with 1 if a file is missing, truncated or changed. It also does so if the \
+                archiver has stopped. To verify an archive that has ended, add --max-age 0s.
 
                 JSON fields: cluster_id, latest_time, snapshots, commands, replay_ms, hashes, gaps, problems.
 
@@ -30,6 +31,8 @@ import picocli.CommandLine.Mixin;
                 """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 final class ArchiveVerifyCommand implements Callable<Integer> {
+    private static final Duration DEFAULT_MAX_AGE = Duration.ofHours(1);
+
     private final Console console;
 
     @Mixin
@@ -54,11 +57,8 @@ final class ArchiveVerifyCommand implements Callable<Integer> {
             long opened = System.currentTimeMillis();
             Verification result = archive.verify(work.path());
             output.print(console, lines(archive, result), () -> json(archive, result));
-            if (!result.problems().isEmpty()) {
-                throw new CommandFailure(
-                        ExitCode.ERROR, "the archive is damaged\n  " + String.join("\n  ", result.problems()));
-            }
-            maxAge.check(archive, opened);
+            ArchiveInput.requireIntact(result.problems());
+            maxAge.check(archive, opened, DEFAULT_MAX_AGE);
         });
         return ExitCode.OK;
     }

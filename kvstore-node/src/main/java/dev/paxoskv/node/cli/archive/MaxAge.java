@@ -6,6 +6,7 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.input.Times;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -15,17 +16,20 @@ final class MaxAge {
             names = "--max-age",
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
-            description = "Exit with 1 if the newest restorable time is older than this, such as 5m. Without this"
-                    + " option, the command does not notice that the archiver has stopped.")
-    private @Nullable Duration limit;
+            description = "Exit with 1 if the newest restorable time is older than this, such as 5m; 0s for no"
+                    + " limit (default: 1h for 'verify', and no limit for 'status').")
+    private @Nullable Duration given;
 
     /** Measures the age at the time of the listing, because a replay can take longer than the limit. */
-    void check(Archive archive, long listedMillis) {
+    void check(Archive archive, long listedMillis, Duration byDefault) {
+        Duration limit = Objects.requireNonNullElse(given, byDefault);
         Duration age = Duration.ofMillis(listedMillis - archive.catalog().endMillis());
         // An end in the future comes from a wrong clock, and would hide a stop until then.
-        if (limit != null && age.abs().compareTo(limit) > 0) {
+        if (!limit.isZero() && age.abs().compareTo(limit) > 0) {
             throw new CommandFailure(
-                    ExitCode.ERROR, archive.end() + ", but --max-age is " + Times.span(limit) + "; check the archiver");
+                    ExitCode.ERROR,
+                    archive.end() + ", but --max-age is " + Times.span(limit)
+                            + "; check the archiver. If it is meant to have stopped, give --max-age 0s");
         }
     }
 }

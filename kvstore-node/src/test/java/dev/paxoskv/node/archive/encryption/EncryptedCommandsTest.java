@@ -141,7 +141,7 @@ class EncryptedCommandsTest {
         succeeds("archive status @archive");
         assertThat(run("archive status @archive").text())
                 .contains("encrypted with key " + keys("right").lastId());
-        assertNeedsKey("archive verify @archive", keys("right").lastId());
+        assertNeedsKey("archive verify --max-age 0s @archive", keys("right").lastId());
         assertNeedsKey("archive restore @archive" + NODE, keys("right").lastId());
         assertThat(run("archive log @archive -o wide" + KEY).text()).contains(SECRET);
     }
@@ -193,14 +193,14 @@ class EncryptedCommandsTest {
         Files.writeString(
                 directory.resolve("new"), keys("right").text().lines().toList().getLast());
         archiving.write(put("c", SECRET));
-        succeeds("archive verify @archive" + KEY);
+        succeeds("archive verify --max-age 0s @archive" + KEY);
         assertRefuses(keys("new"), oldId);
         for (int hour = 0; hour < 8; hour++) {
             cluster.pass(Duration.ofHours(1));
             archiving.write(put("c", SECRET));
         }
         archive(keys("new"));
-        succeeds("archive verify @archive --encryption-key-file @new");
+        succeeds("archive verify --max-age 0s @archive --encryption-key-file @new");
     }
 
     @Test

@@ -168,7 +168,7 @@ class ArchiveCommandsTest {
 
     @Test
     void verifyFailsForATruncatedSegment() throws IOException {
-        CommandLineRun intact = run("verify");
+        CommandLineRun intact = run("verify", "--max-age=0s");
         assertThat(intact.text()).as(intact.errors()).contains("replayed    11 commands", "hashes      4 equal");
         assertThat(intact.exitCode()).isEqualTo(ExitCode.OK);
 
@@ -177,6 +177,25 @@ class ArchiveCommandsTest {
         }
         assertFails(run("verify"), ExitCode.ERROR, "truncated or changed");
         assertFails(restore(), ExitCode.ERROR, "truncated or changed");
+    }
+
+    @Test
+    void onlyVerifyExpectsARunningArchiverByDefault() {
+        assertFails(run("verify"), ExitCode.ERROR, "--max-age 0s");
+        assertThat(run("status").exitCode()).isZero();
+    }
+
+    @Test
+    void statusAndLogFailForAMissingSegment() throws IOException {
+        assertThat(run("log").exitCode()).isZero();
+        try (Stream<Path> segments = Files.list(directory.resolve("archive/0000000000000001/log"))) {
+            Files.delete(segments.sorted().toList().get(1));
+        }
+
+        CommandLineRun status = run("status");
+        assertThat(status.text()).contains("restorable  from");
+        assertFails(status, ExitCode.ERROR, "segments of the log are missing");
+        assertFails(run("log"), ExitCode.ERROR, "the list is incomplete");
     }
 
     @Test
