@@ -1,8 +1,8 @@
 package dev.paxoskv.node.recovery;
 
+import dev.paxoskv.node.storage.StorageException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.function.Consumer;
 
 /** Chooses the revision at which a restored or recovered cluster begins. */
 @FunctionalInterface
@@ -17,20 +17,19 @@ public interface RevisionBump {
      * Begins at a revision that grows with the time, faster than a cluster writes on average. It is therefore above the revisions
      * of the old cluster and of all earlier restores, none of which the old state knows. A higher rate would soon give
      * numbers of more than 14 digits, which clients in Lua round. Later versions must never yield lower numbers.
+     * It throws a {@link StorageException} if the clock is behind the revision of the old state.
      */
-    static RevisionBump byClock(InstantSource clock, Consumer<String> warnings) {
+    static RevisionBump byClock(InstantSource clock) {
         long origin = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
         long perMillisecond = 200;
-        long withoutClock = 1_000_000_000;
         return revision -> {
             long first = (clock.millis() - origin) * perMillisecond;
             if (first > revision) {
                 return first - revision;
             }
-            warnings.accept("revision " + revision + " is ahead of this machine's clock, so " + withoutClock
-                    + " is added. If clients have used another restore of this data, correct the clock or pass a"
-                    + " higher --bump-revision, and repeat the command");
-            return withoutClock;
+            throw new StorageException("cannot choose a revision that no client has seen, because this machine's clock ("
+                    + clock.instant() + ") is behind the data. Nothing was changed. Correct the clock, or add"
+                    + " --bump-revision with more revisions than clients can have seen since this data, such as 1000000000");
         };
     }
 }

@@ -55,7 +55,7 @@ public final class EtcdDirectory {
                 with your addresses and TLS options. The first one must succeed: then the member has all writes.
                   etcdctl --endpoints=127.0.0.1:2379 get any-key
                   etcdctl --endpoints=127.0.0.1:2379 snapshot save etcd.db
-                  paxoskv snapshot restore etcd.db --data-dir %s --name %s --peer %s --http %s --grpc %s
+                  paxoskv snapshot restore etcd.db --data-dir %s --name %s --peer %s --http %s --grpc %s --bump-revision 0
                 Then stop all members of etcd, start one node on the new directory, and add the others with empty ones.
                 Do not restore member/snap/db: it can lack writes that are only in etcd's write-ahead log.
                 If etcd has no quorum or does not start, see "If etcd cannot run" in the guide "Migrate from etcd".""".formatted(

@@ -35,7 +35,7 @@ class MoveBySnapshotIT {
             move.run(fence(move.etcd));
             long revision = move.get(move.etcd, "any").at("/header/revision").asLong();
             move.run(etcdctl(move.etcd, "snapshot save etcd.db"));
-            assertThat(move.restore("")).contains("alarm CORRUPT for member 1");
+            assertThat(move.restore("")).doesNotContain("warning");
             assertThat(CommandLineRun.of(
                                     "snapshot",
                                     "status",
@@ -114,6 +114,20 @@ class MoveBySnapshotIT {
         }
     }
 
+    @Test
+    void anAlarmOfARealMemberIsNoFence() {
+        try (Move move = new Move(directory)) {
+            move.startEtcd("old");
+            String member = Long.toUnsignedString(Long.parseUnsignedLong(
+                    move.run(etcdctl(move.etcd, "member list")).split(",", -1)[0].strip(), 16));
+            move.run(fence(move.etcd).replace("\"1\"", '"' + member + '"'));
+            move.run(etcdctl(move.etcd, "snapshot save etcd.db"));
+
+            assertThat(move.attempt("paxoskv snapshot status etcd.db").exitCode()).isOne();
+            assertThat(move.restore("--ignore-corrupt-alarm")).containsPattern("at revision \\d{13,},");
+        }
+    }
+
     /** The same command fences either store. */
     private static String fence(NodePorts store) {
         return "curl --fail " + url(store) + "/v3/maintenance/alarm"
@@ -144,7 +158,7 @@ class MoveBySnapshotIT {
                 move.run(etcdctl(move.etcd, command));
             }
             move.run(etcdctl(move.etcd, "--user root:secret snapshot save etcd.db"));
-            assertThat(move.restore("")).doesNotContain("alarm");
+            assertThat(move.restore("--bump-revision 0")).contains("at revision 112,");
             move.startNode();
             String logins = "--user root:secret --source-user root:secret";
 

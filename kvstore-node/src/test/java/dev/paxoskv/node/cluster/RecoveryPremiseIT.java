@@ -35,9 +35,7 @@ class RecoveryPremiseIT {
 
             // the command reaches nobody, but the node asks again
             majority.forEach(each -> each.process().pause());
-            CommandLineRun unchecked = CommandLineRun.of(recover);
-            assertThat(unchecked.exitCode()).isZero();
-            assertThat(unchecked.errors()).contains("no answer came from");
+            assertThat(with(recover, "--assume-stopped").exitCode()).isZero();
             majority.forEach(each -> each.process().resume());
             majority.forEach(Member::awaitReady);
             write(serving);
@@ -62,13 +60,41 @@ class RecoveryPremiseIT {
         }
     }
 
+    @Test
+    void aMemberWithoutAQuorumMustStopToo() {
+        try (TestCluster cluster = new TestCluster(3, directory).start()) {
+            Member newer = cluster.member(0);
+            Member stale = cluster.member(2);
+            String id = newer.http().status().path("cluster_id").asText();
+            String[] recover = {"recover", "--data-dir=" + cluster.data(stale.index()), "--acknowledge-data-loss=" + id
+            };
+            stop(stale);
+            write(newer);
+            stop(cluster.member(1));
+            Await.until("the quorum is lost", TestCluster.PATIENCE, () -> !newer.http().isReady());
+
+            for (String option : List.of("--dry-run", "--assume-stopped")) {
+                CommandLineRun run = with(recover, option);
+                assertThat(run.exitCode()).as(run::errors).isEqualTo(ExitCode.CONFLICT);
+                assertThat(run.errors()).contains("still run", newer.name(), "start this node instead");
+            }
+            stop(newer);
+            assertThat(CommandLineRun.of(recover).exitCode()).isZero();
+        }
+    }
+
     private void assertRefusesARestoreButNoRehearsal(Member serving, Member stale, String id) {
         String snapshot = directory.resolve("snapshot").toString();
         assertThat(run(serving, "snapshot", "save", snapshot).exitCode()).isZero();
         assertRefused(restore(snapshot, stale.ports(), id), "paxoskv revert");
-        assertThat(restore(snapshot, NodePorts.free(1).getFirst(), id).exitCode())
-                .as("at an address that no member has")
-                .isZero();
+        NodePorts elsewhere = NodePorts.free(1).getFirst();
+        assertRefused(restore(snapshot, elsewhere, id), "--replaces none");
+        assertThat(restore(snapshot, elsewhere, "none").exitCode()).isZero();
+    }
+
+    private static CommandLineRun with(String[] command, String option) {
+        return CommandLineRun.of(
+                Stream.concat(Stream.of(command), Stream.of(option)).toArray(String[]::new));
     }
 
     private CommandLineRun restore(String snapshot, NodePorts at, String replaced) {

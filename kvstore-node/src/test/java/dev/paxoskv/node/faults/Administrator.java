@@ -106,7 +106,7 @@ record Administrator(Site site, Supplier<Repair.Founder> founder) {
     private void reuseAddress(Machine target, List<Machine> others) {
         Machine copy = site.newMachine(target.name());
         copy.install(target.image());
-        copy.recover();
+        copy.recoverBeside(site.machines());
         target.stop();
         copy.startAt(target);
         copy.write();

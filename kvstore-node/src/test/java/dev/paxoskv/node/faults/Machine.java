@@ -7,6 +7,14 @@ import dev.paxoskv.node.cluster.Commands;
 import dev.paxoskv.node.cluster.HttpNode;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.TestCluster;
+import dev.paxoskv.node.codec.StandingCodec;
+import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.standing.OtherClusters;
+import dev.paxoskv.node.paxos.standing.Standing;
+import dev.paxoskv.node.storage.HistoryFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -178,7 +186,7 @@ final class Machine {
 
     /** What a recovery of the stopped node would continue from. */
     JsonNode inspect() {
-        return Site.offline("recover", "--dry-run", "--data-dir=" + data);
+        return Site.offline("recover", "--dry-run", "--replaces=none", "--data-dir=" + data);
     }
 
     void recover() {
@@ -186,6 +194,23 @@ final class Machine {
         String lost = inspect().path("cluster_id").asText();
         Site.offline(withAddresses(
                 "recover", "--data-dir=" + data, "--acknowledge-data-loss=" + lost, "--replaces=" + lost));
+    }
+
+    /** Recovers a copy that names its original as replaced although that serves, as release 0.3 did. */
+    void recoverBeside(List<Machine> original) {
+        String lost = inspect().path("cluster_id").asText();
+        JsonNode founded = Site.offline(
+                withAddresses("recover", "--data-dir=" + data, "--acknowledge-data-loss=" + lost, "--replaces=none"));
+        Standing.State state = Standing.State.replacing(new OtherClusters.Predecessor(
+                new ClusterId(Long.parseUnsignedLong(lost, 16)),
+                original.stream().map(Machine::peer).toList()));
+        MemberId member =
+                new MemberId(Long.parseUnsignedLong(founded.path("member_id").asText(), 16));
+        try {
+            new HistoryFile(data).write(StandingCodec.encode(member, state));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void recoverWithMembers() {

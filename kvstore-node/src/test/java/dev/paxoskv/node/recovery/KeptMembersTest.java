@@ -162,6 +162,7 @@ class KeptMembersTest {
                                 "recover",
                                 "--data-dir=" + directory,
                                 "--acknowledge-data-loss=" + Cluster.ID,
+                                "--assume-stopped",
                                 "--keep-members"),
                         Stream.of(options))
                 .toArray(String[]::new));

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,11 +12,9 @@ class RevisionBumpTest {
     private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
     private static final long WRITES_A_MINUTE = 60 * 150_000;
 
-    private final List<String> warnings = new ArrayList<>();
 
-    private long restored(long revision, Instant time) {
-        return revision
-                + RevisionBump.byClock(InstantSource.fixed(time), warnings::add).addedTo(revision);
+    private static long restored(long revision, Instant time) {
+        return revision + RevisionBump.byClock(InstantSource.fixed(time)).addedTo(revision);
     }
 
     @Test
@@ -31,12 +29,13 @@ class RevisionBumpTest {
             assertThat(next).isGreaterThan(seen);
             seen = next + WRITES_A_MINUTE;
         }
-        assertThat(warnings).isEmpty();
     }
 
     @Test
-    void addsABillionAndWarnsIfTheClockIsBehind() {
-        assertThat(restored(7, Instant.EPOCH)).isEqualTo(1_000_000_007);
-        assertThat(warnings).singleElement().asString().contains("--bump-revision");
+    void choosesNoRevisionIfTheClockIsBehind() {
+        long present = restored(7, NOW);
+        assertThat(restored(present, NOW.plusMillis(1))).isGreaterThan(present);
+        assertThatThrownBy(() -> restored(present, NOW)).hasMessageContaining("--bump-revision");
+        assertThatThrownBy(() -> restored(7, Instant.EPOCH)).hasMessageContaining("Correct the clock");
     }
 }

@@ -62,8 +62,7 @@ final class FoundingOptions {
             paramLabel = "N",
             description = "Add N to the revision, so that the new cluster reuses no revision that clients have seen."
                     + " With 0, old revisions can still be read. By default, the new revision is 200,000 times the"
-                    + " seconds since the start of 2026; if the old revision is higher, the command warns and adds"
-                    + " 1,000,000,000. For a snapshot of etcd, the default is 0.")
+                    + " seconds since the start of 2026. For a snapshot of a fenced etcd, the default is 0.")
     private @Nullable Long addedRevisions;
 
     @Mixin
@@ -92,18 +91,24 @@ final class FoundingOptions {
         return old;
     }
 
-    /** Warns if {@code --replaces} may not do what its user expects. */
+    /** Whether the user has said that the new cluster is a copy, beside which the old one may run. */
+    boolean isCopy() {
+        return NO_CLUSTER.equals(replaces);
+    }
+
+    /** Fails if an earlier run has replaced another cluster, and warns if the new node cannot stop old members that return. */
     void checkReplaced(Console console, Path directory, RestoreResult result, boolean isRecovery) {
         if (replaces == null) {
             return;
         }
         Optional<ClusterId> saved = SavedStanding.replaced(directory, result.member());
         if (!saved.equals(replaced())) {
-            console.err()
-                    .println(
-                            "warning: --replaces has no effect, because an earlier run has created the cluster. It replaces "
-                                    + saved.map(ClusterId::toString).orElse(NO_CLUSTER));
-        } else if (saved.isPresent() && result instanceof Created created) {
+            throw new CommandFailure(
+                    ExitCode.CONFLICT,
+                    "--replaces has no effect, because an earlier run has created the cluster. It replaces "
+                            + saved.map(ClusterId::toString).orElse(NO_CLUSTER));
+        }
+        if (saved.isPresent() && result instanceof Created created) {
             doubt(saved.get(), created.origin(), created.peerAddress(), isRecovery)
                     .ifPresent(text -> console.err().println("warning: " + text));
         }
@@ -149,16 +154,13 @@ final class FoundingOptions {
                         .orElseThrow()));
     }
 
-    /** Returns how to raise the revision of a cluster of PaxosKV. */
-    RevisionBump bump(Console console) {
-        return addedRevisions == null
-                ? RevisionBump.byClock(
-                        Clock.systemUTC(), warning -> console.err().println("warning: " + warning))
-                : adding(addedRevisions);
+    /** Returns how to raise the revision. */
+    RevisionBump bump() {
+        return addedRevisions == null ? RevisionBump.byClock(Clock.systemUTC()) : adding(addedRevisions);
     }
 
-    /** The same for a snapshot of etcd: clients that move from there continue with its revisions. */
-    RevisionBump bumpOfEtcd() {
+    /** The same for a store that has made no revision after its snapshot, so that its clients can continue where they were. */
+    RevisionBump bumpOfLastState() {
         return addedRevisions == null ? RevisionBump.NONE : adding(addedRevisions);
     }
 

@@ -38,7 +38,8 @@ import picocli.CommandLine.Option;
                 - If the member was removed, it cannot be readmitted.
 
                 --force changes nothing and exits with 4 while the second cluster serves, or while the other members \
-                serve without this one. If the members use TLS, this check needs --tls-cert, --tls-key and --tls-ca.
+                serve without this one. It does the same if it cannot ask them. If the members use TLS, give \
+                --tls-cert, --tls-key and --tls-ca. If their machines are gone, add --assume-stopped.
 
                 In JSON, 'out' is true if the node is excluded, and 'reason' then has the cause.
 
@@ -77,10 +78,7 @@ public final class ReadmitCommand implements Callable<Integer> {
         Optional<String> reason;
         try {
             reason = SavedStanding.readmit(
-                    directory,
-                    StorageEngines.named(StorageEngines.DEFAULT),
-                    force,
-                    (cluster, addresses, advice) -> quorum.requireStopped(console, cluster, addresses, advice));
+                    directory, StorageEngines.named(StorageEngines.DEFAULT), force, quorum::requireNoQuorum);
         } catch (StorageException rejected) {
             throw new CommandFailure(ExitCode.ERROR, String.valueOf(rejected.getMessage()));
         } catch (IOException failure) {

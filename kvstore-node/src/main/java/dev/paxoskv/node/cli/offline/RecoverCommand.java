@@ -8,6 +8,8 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Advice;
 import dev.paxoskv.node.recovery.AlreadyCreated;
 import dev.paxoskv.node.recovery.FirstMember;
@@ -17,11 +19,16 @@ import dev.paxoskv.node.recovery.SavedStanding;
 import dev.paxoskv.node.recovery.Survivor;
 import dev.paxoskv.node.storage.StorageEngine;
 import dev.paxoskv.node.storage.StorageException;
+import dev.paxoskv.node.transport.formation.QuorumProbe.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,9 +47,10 @@ import picocli.CommandLine.Option;
                 even acknowledged ones. If several nodes survived, run --dry-run on each, and recover the one with \
                 the highest 'last_index'.
 
-                First stop every node of the old cluster. Before the command replaces that cluster, it checks that \
-                the cluster does not serve, and exits with 4 if it does. If the members use TLS, the check needs \
-                --tls-cert, --tls-key and --tls-ca. The old nodes join the new cluster only with --keep-members.
+                First stop every node of the old cluster. The command asks its members, and exits with 4 if one of \
+                them runs, or cannot be asked. If the members use TLS, give --tls-cert, --tls-key and --tls-ca. If \
+                their machines are gone, add --assume-stopped. Only a copy, with --replaces none, needs no check. The \
+                old nodes join the new cluster only with --keep-members.
 
                 The command keeps the old data in the subdirectory 'before-recovery-N'. If it is interrupted, run it \
                 again.
@@ -88,7 +96,9 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "With --keep-members: accept a directory that is known to be rolled back.")
     private boolean allowsRolledBack;
 
-    @Option(names = "--dry-run", description = "Print what the data directory contains, and change nothing.")
+    @Option(
+            names = "--dry-run",
+            description = "Print what the data directory contains, make the checks of a recovery, and change nothing.")
     private boolean dryRun;
 
     @Option(
@@ -149,26 +159,29 @@ public final class RecoverCommand implements Callable<Integer> {
         try {
             StorageEngine storage = founding.engine();
             if (dryRun) {
-                describe(storage);
+                Optional<Survivor> survivor = QuorumLoss.inspect(directory, storage);
+                print(survivor);
+                survivor.ifPresent(this::rehearse);
                 return ExitCode.OK;
             }
             Optional<AlreadyCreated> before = QuorumLoss.before(directory, storage, wanted);
             if (before.isPresent()) {
+                FoundedReport.print(console, founding.output(), before.get());
                 founding.checkReplaced(console, directory, before.get(), true);
                 if (keepsMembers
                         && before.get().genesis().configuration().members().size() == 1) {
                     console.err()
-                            .println("warning: --keep-members has no effect, because an earlier run has created the"
-                                    + " cluster without other members");
+                            .println("an earlier run has created the cluster without other members, so add them with"
+                                    + " 'paxoskv member add'");
                 }
-                FoundedReport.print(console, founding.output(), before.get());
                 return ExitCode.OK;
             }
             try (QuorumLoss loss = QuorumLoss.in(directory, storage)) {
                 requireAcknowledgement(loss.survivor());
                 ClusterId lost = loss.survivor().genesis().cluster();
                 FirstMember founder = founder(loss.survivor());
-                Recovery recovery = loss.createCluster(lost, founder, founding.cluster(), founding.bump(console));
+                requireStopped(loss.survivor());
+                Recovery recovery = loss.createCluster(lost, founder, founding.cluster(), founding.bump());
                 founding.checkReplaced(console, directory, recovery.founded(), true);
                 tell(recovery, founder.replaces() != null && loss.survivor().hasMemberAt(founder.peerAddress()));
                 return ExitCode.OK;
@@ -178,10 +191,47 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
+    /** Without the acknowledgement, a dry run only compares directories, so it needs no addresses for a removed member. */
+    private void rehearse(Survivor survivor) {
+        if (acknowledged != null) {
+            requireAcknowledgement(survivor);
+        }
+        if (acknowledged != null || keepsMembers) {
+            var _ = founder(survivor);
+        }
+        requireStopped(survivor);
+        var _ = founding.bump().addedTo(0);
+    }
+
+    private void requireStopped(Survivor survivor) {
+        if (founding.isCopy()) {
+            return;
+        }
+        quorum.requireStopped(
+                Stream.concat(Stream.of(survivor.genesis().cluster()), founding.replaced().stream())
+                        .collect(Collectors.toSet()),
+                Stream.concat(
+                                Stream.ofNullable(peer),
+                                survivor.configuration().members().stream().map(Member::peerAddress))
+                        .toList(),
+                Advice.replacement(survivor.member()),
+                running -> insteadOfRecovery(survivor, running));
+    }
+
+    private String insteadOfRecovery(Survivor survivor, List<Running> running) {
+        Set<MemberId> left = Stream.concat(
+                        Stream.of(survivor.member()),
+                        running.stream().map(each -> each.member().member()))
+                .collect(Collectors.toSet());
+        String compare = "stop them, run --dry-run on each directory, and recover the one with the highest log index";
+        return survivor.configuration().isMajority(left) && !SavedStanding.isRolledBack(directory, survivor.member())
+                ? "They and this node are a quorum, so start this node instead, which loses no write. If the cluster"
+                        + " still does not serve, " + compare
+                : "First " + compare;
+    }
+
     private FirstMember founder(Survivor survivor) {
         FirstMember founder = founding.successor(new FoundingOptions.MemberOptions(name, peer, http, grpc), survivor);
-        quorum.beforeReplacing(
-                console, founder, survivor.configuration().members(), Advice.replacement(survivor.member()));
         if (!keepsMembers) {
             return founder;
         }
@@ -202,8 +252,7 @@ public final class RecoverCommand implements Callable<Integer> {
         return founder.inviting(survivor.configuration());
     }
 
-    private void describe(StorageEngine storage) {
-        Optional<Survivor> survivor = QuorumLoss.inspect(directory, storage);
+    private void print(Optional<Survivor> survivor) {
         String text = survivor.map(this::describeUnchanged).orElse("The directory never belonged to a cluster.");
         String lastIndex =
                 survivor.map(found -> Long.toString(found.goesOnTo())).orElse("");

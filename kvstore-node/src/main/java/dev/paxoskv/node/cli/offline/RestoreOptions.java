@@ -16,6 +16,7 @@ import dev.paxoskv.node.recovery.RestoreResult;
 import dev.paxoskv.node.recovery.RevisionBump;
 import dev.paxoskv.node.recovery.SnapshotOrigin;
 import dev.paxoskv.node.snapshot.SnapshotSink;
+import dev.paxoskv.node.snapshot.etcd.EtcdAlarm;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
 import dev.paxoskv.node.storage.NewVolume;
 import dev.paxoskv.node.storage.StorageException;
@@ -25,6 +26,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -119,32 +121,32 @@ public final class RestoreOptions {
      */
     public void run(Console console, Source source) {
         ClusterId cluster = founding.cluster();
-        RevisionBump bump = founding.bump(console);
+        RevisionBump bump = founding.bump();
         FirstMember only =
                 founding.founder(new FoundingOptions.MemberOptions(name, peer, http, grpc), Optional.empty());
         Reader restore = new Reader() {
             @Override
             public void read(Consumer<SnapshotSink> state) {
                 SnapshotOrigin<RuntimeException> checked = sink -> state.accept(sink.after(header ->
-                        checkQuorum(console, only, header.latestConfiguration().members())));
+                        checkQuorum(only, header.latestConfiguration().members())));
                 report(console, Restore.run(checked, founding.engine(), directory, only, cluster, bump));
             }
 
             @Override
             public void readEtcd(EtcdSnapshot snapshot) throws IOException {
-                checkQuorum(console, only, List.of());
-                report(
-                        console,
-                        Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, founding.bumpOfEtcd()));
+                checkQuorum(only, List.of());
+                RevisionBump ofEtcd =
+                        snapshot.alarms().stream().anyMatch(EtcdAlarm::isFence) ? founding.bumpOfLastState() : bump;
+                report(console, Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, ofEtcd));
             }
 
             @Override
             public void follow(EtcdSnapshot snapshot) throws IOException {
-                if (founding.bumpOfEtcd().addedTo(0) != 0) {
+                if (founding.bumpOfLastState().addedTo(0) != 0) {
                     throw new CommandFailure(
                             ExitCode.USAGE, "--follow keeps the revisions of etcd: omit --bump-revision");
                 }
-                checkQuorum(console, only, List.of());
+                checkQuorum(only, List.of());
                 RestoreResult restored = Restore.following(snapshot, founding.engine(), directory, only, cluster);
                 report(console, restored);
                 console.err()
@@ -161,13 +163,18 @@ public final class RestoreOptions {
         }
     }
 
-    private void checkQuorum(Console console, FirstMember founder, List<Member> members) {
-        quorum.beforeReplacing(
-                console,
-                founder,
-                members,
+    private void checkQuorum(FirstMember founder, List<Member> members) {
+        ClusterId replaced = founder.replaces();
+        if (replaced == null) {
+            return;
+        }
+        quorum.requireStopped(
+                Set.of(replaced),
+                Stream.concat(Stream.of(founder.peerAddress()), members.stream().map(Member::peerAddress))
+                        .toList(),
                 "To undo a mistake in the running cluster, use 'paxoskv revert'. To repair one member, replace it with"
-                        + " 'paxoskv member remove' and 'paxoskv member add'");
+                        + " 'paxoskv member remove' and 'paxoskv member add'",
+                _ -> "Stop them. To keep their writes, run 'paxoskv recover' on the newest of them instead of a restore");
     }
 
     private boolean isUnusedAndWritable() {
@@ -196,16 +203,18 @@ public final class RestoreOptions {
                         : "");
         founding.output().print(console, text, FoundedReport.cluster(restored), () -> FoundedReport.json(restored));
         founding.checkReplaced(console, directory, restored, false);
-        writeResult(console, restored);
+        writeResult(restored);
     }
 
-    /** The data is restored, so a failure is only a warning. */
-    private void writeResult(Console console, RestoreResult restored) {
+    private void writeResult(RestoreResult restored) {
         if (resultFile != null) {
             try {
                 Files.writeString(resultFile, OutputJson.print(FoundedReport.json(restored)) + "\n");
             } catch (IOException e) {
-                console.err().println("cannot write the result to " + resultFile + ": " + Causes.of(e));
+                throw new CommandFailure(
+                        ExitCode.ERROR,
+                        "the data is restored, but the result cannot be written to " + resultFile + ": "
+                                + Causes.of(e));
             }
         }
     }

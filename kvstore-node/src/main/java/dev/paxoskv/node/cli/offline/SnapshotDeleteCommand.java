@@ -71,12 +71,16 @@ public final class SnapshotDeleteCommand implements Callable<Integer> {
                 () -> OutputJson.object().put("file", location.toString()).put("deleted", deleted));
     }
 
-    /** Some users of a bucket may delete objects, but not list unfinished uploads. */
+    /** Some users of a bucket may delete objects, but not list unfinished uploads, which no client can read. */
     private void deleteParts(SnapshotLocation deleted) {
         try {
             deleted.deleteParts();
         } catch (IOException e) {
-            console.err().println("cannot delete the incomplete files of " + deleted + ": " + Causes.of(e));
+            String problem = "cannot delete the incomplete files of " + deleted + ": " + Causes.of(e);
+            if (deleted.path().isPresent()) {
+                throw new CommandFailure(ExitCode.ERROR, problem);
+            }
+            console.err().println(problem);
         }
     }
 }

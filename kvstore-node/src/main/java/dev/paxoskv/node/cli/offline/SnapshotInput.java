@@ -86,12 +86,8 @@ public final class SnapshotInput {
             }
             origin.accept(LoadedSnapshot.ETCD);
             long bytes = EtcdSnapshot.usedBytes(input.content);
-            try (EtcdSnapshot etcd = input.etcd(work, console);
+            try (EtcdSnapshot etcd = input.etcd(work, hashCheck, console);
                     ProgressBar bar = new ProgressBar(console, "bytes read", bytes)) {
-                if (etcd.lacksChecksum() && hashCheck.requiresHash()) {
-                    throw new SnapshotException("it has no hash, so damaged values would not be noticed. To read it"
-                            + " anyway, add --skip-hash-check");
-                }
                 bar.show(0);
                 return LoadedSnapshot.ofEtcd(
                         (sink, slot) -> etcd.readInto(new ByteProgress(bar).of(sink), Limits.DEFAULT, slot),
@@ -166,20 +162,23 @@ public final class SnapshotInput {
         }
     }
 
-    /** Opens a snapshot of etcd, which the caller closes. Only a plain file needs no temporary copy. */
-    EtcdSnapshot etcd(WorkDirectory work, Console console) throws IOException {
+    /** Opens a snapshot of etcd that can be trusted. The caller closes it. */
+    EtcdSnapshot etcd(WorkDirectory work, HashCheckOption hashCheck, Console console) throws IOException {
+        EtcdSnapshot etcd = etcd(work, console);
+        try {
+            requireTrusted(etcd, hashCheck);
+            return etcd;
+        } catch (IOException | RuntimeException e) {
+            etcd.close();
+            throw e;
+        }
+    }
+
+    /** Only a plain file needs no temporary copy. */
+    private EtcdSnapshot etcd(WorkDirectory work, Console console) throws IOException {
         Optional<Path> direct = file.path().filter(path -> plain && Files.isRegularFile(path));
         try {
-            EtcdSnapshot etcd = direct.isPresent() ? EtcdSnapshot.open(direct.get()) : copy(work, console);
-            if (etcd.lacksChecksum()) {
-                console.err()
-                        .println("warning: " + file
-                                + " has no hash, so it cannot be verified. It is either truncated, or"
-                                + " the database of a member of etcd, which can lack writes that are only in its"
-                                + " write-ahead log; prefer 'etcdctl snapshot save'");
-            }
-            warnOfAlarms(etcd, console);
-            return etcd;
+            return direct.isPresent() ? EtcdSnapshot.open(direct.get()) : copy(work, console);
         } catch (UncheckedIOException e) {
             throw LocationException.ofWorkDirectory(work.path(), Objects.requireNonNull(e.getCause()));
         }
@@ -191,20 +190,18 @@ public final class SnapshotInput {
         }
     }
 
-    /** An alarm does not prevent a restore, because a migration fences etcd with one. */
-    private void warnOfAlarms(EtcdSnapshot etcd, Console console) {
-        try {
-            for (EtcdAlarm alarm : etcd.alarms()) {
-                String advice = alarm.isCorruption()
-                        ? "; unless you have set it to fence etcd, the data may be damaged:"
-                                + " check with 'etcdctl endpoint hashkv --cluster' that the saved member agrees with the majority"
-                        : "; a restore does not keep it";
-                console.err()
-                        .println("warning: " + file + " has etcd's alarm " + alarm.type() + " for member "
-                                + Long.toHexString(alarm.member()) + advice);
+    private static void requireTrusted(EtcdSnapshot etcd, HashCheckOption hashCheck) throws IOException {
+        if (etcd.lacksChecksum() && hashCheck.requiresHash()) {
+            throw new SnapshotException("it has no hash, so damaged values would not be noticed. It is either truncated,"
+                    + " or the database of a member of etcd, which can lack writes that are only in its write-ahead"
+                    + " log. Use a file from 'etcdctl snapshot save', or add --skip-hash-check");
+        }
+        for (EtcdAlarm alarm : etcd.alarms()) {
+            if (alarm.isCorruption() && !hashCheck.acceptsCorruption()) {
+                throw new SnapshotException("it has etcd's alarm CORRUPT for member " + Long.toHexString(alarm.member())
+                        + ", so its data may be damaged. Check with 'etcdctl endpoint hashkv --cluster' that the saved"
+                        + " member agrees with the majority, and then add --ignore-corrupt-alarm");
             }
-        } catch (SnapshotException | IOException e) {
-            console.err().println("warning: cannot read etcd's alarms in " + file + ": " + e.getMessage());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.HashCheckOption;
 import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.input.Times;
@@ -32,9 +33,9 @@ import picocli.CommandLine.Parameters;
                 If the command is interrupted, run it again. With --cluster-id, this is safe even after it has \
                 completed: it then changes nothing, exits with 0, and reports 'done_before' as true.
 
-                Before the command replaces a cluster (--replaces), it checks that this cluster does not serve, and \
-                exits with 4 if it does. If the members use TLS, the check needs the files of a node in --tls-cert, \
-                --tls-key and --tls-ca.
+                Before the command replaces a cluster (--replaces), it asks the members of that cluster, and exits \
+                with 4 if one of them runs, or cannot be asked. If the members use TLS, give the files of a node in \
+                --tls-cert, --tls-key and --tls-ca. If their machines are gone, add --assume-stopped.
 
                 JSON fields: cluster_id, member_id, config_epoch, done_before. If 'done_before' is false, there are \
                 also 'log_index', 'revision', 'keys' and 'from_cluster_id'.
@@ -63,6 +64,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     private WorkDirectory work = new WorkDirectory();
 
     @Mixin
+    private HashCheckOption hashCheck = new HashCheckOption();
+
+    @Mixin
     private EncryptionOption encryption = new EncryptionOption();
 
     @Mixin
@@ -82,7 +86,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
 
     private void pass(SnapshotInput input, RestoreOptions.Reader reader) throws IOException {
         if (input.isEtcd()) {
-            try (EtcdSnapshot etcd = input.etcd(work, console)) {
+            try (EtcdSnapshot etcd = input.etcd(work, hashCheck, console)) {
                 if (follow) {
                     reader.follow(etcd);
                 } else {

@@ -4,6 +4,7 @@ import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.HashCheckOption;
 import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.WorkDirectory;
@@ -51,6 +52,9 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     private WorkDirectory work = new WorkDirectory();
 
     @Mixin
+    private HashCheckOption hashCheck = new HashCheckOption();
+
+    @Mixin
     private EncryptionOption encryption = new EncryptionOption();
 
     @Mixin
@@ -69,7 +73,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
 
     private void print(SnapshotInput input) throws IOException {
         if (input.isEtcd()) {
-            try (EtcdSnapshot etcd = input.etcd(work, console)) {
+            try (EtcdSnapshot etcd = input.etcd(work, hashCheck, console)) {
                 new EtcdReport(etcd.check()).print(console, output);
             }
         } else {

@@ -140,7 +140,6 @@ public final class SnapshotSaveCommand extends ClientCommand {
                 target + " differs from the data that was written, and was deleted; check the storage");
     }
 
-    /** The snapshot exists, even if its result cannot be reported. */
     private void leaveResult(SnapshotReport report) {
         if (resultFile == null) {
             return;
@@ -148,7 +147,9 @@ public final class SnapshotSaveCommand extends ClientCommand {
         try {
             Files.writeString(resultFile, OutputJson.print(report.json()) + "\n");
         } catch (IOException e) {
-            console.err().println("cannot write the result to " + resultFile + ": " + Causes.of(e));
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    "the snapshot is saved, but the result cannot be written to " + resultFile + ": " + Causes.of(e));
         }
     }
 

@@ -6,7 +6,6 @@ import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.PeerList;
-import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.tls.ClientTls;
 import io.grpc.Status;
@@ -28,8 +27,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks peer ports whether a cluster serves, for commands that run without a node. A member serves only while its cluster has a
- * quorum. Unlike the ports for clients, a peer port names its cluster without a login.
+ * Asks peer ports who runs there, for commands that run without a node. Unlike the ports for clients, a peer port names its
+ * cluster without a login.
  */
 public final class QuorumProbe {
     /** Enough for the first TLS handshake of a process on a busy machine. Only a host that does not answer takes that long. */
@@ -46,16 +45,16 @@ public final class QuorumProbe {
 
     private QuorumProbe() {}
 
-    /** A member that serves, and its cluster as it knows it. */
-    public record Serving(String address, Introduction member, Membership cluster) {}
+    /** A member that answers, and its cluster as it knows it. It serves only while that cluster has a quorum. */
+    public record Running(String address, Introduction member, Membership cluster) {}
 
     /**
-     * What the addresses have answered.
+     * What the addresses have answered. One that refuses the connection is in none of these, because nothing runs there.
      *
      * @param rejecting the addresses at which something listens that gives no answer, usually because it needs a certificate
-     * @param silent the addresses that neither answer nor refuse, as those of a paused or cut-off machine
+     * @param silent the addresses that neither answer nor refuse, as those of a lost, paused or cut-off machine
      */
-    public record Result(List<Serving> serving, Set<String> rejecting, Set<String> silent) {}
+    public record Result(List<Running> running, Set<String> rejecting, Set<String> silent) {}
 
     private record Question(String address, CompletableFuture<Introduction> answer) {}
 
@@ -64,7 +63,7 @@ public final class QuorumProbe {
      *
      * @param tls null to use only plain text
      */
-    public static Result ask(ClusterId cluster, Collection<String> addresses, @Nullable ClientTls tls) {
+    public static Result ask(Collection<String> addresses, @Nullable ClientTls tls) {
         EventLoopGroup thread = Sockets.eventLoops(1, "probe");
         try {
             List<PeerIdentify> ways = new ArrayList<>(List.of(identify(thread, NettyChannelBuilder::usePlaintext)));
@@ -76,7 +75,7 @@ public final class QuorumProbe {
                     .flatMap(address ->
                             ways.stream().map(way -> new Question(address, way.ask(address, STRANGER, TIMEOUT))))
                     .toList();
-            return collect(cluster, questions);
+            return collect(questions);
         } finally {
             var _ = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
@@ -91,8 +90,8 @@ public final class QuorumProbe {
                 .build());
     }
 
-    private static Result collect(ClusterId cluster, List<Question> questions) {
-        List<Serving> serving = new ArrayList<>();
+    private static Result collect(List<Question> questions) {
+        List<Running> running = new ArrayList<>();
         Set<String> answering = new TreeSet<>();
         Set<String> rejecting = new TreeSet<>();
         Set<String> silent = new TreeSet<>();
@@ -100,30 +99,35 @@ public final class QuorumProbe {
             try {
                 Introduction answer = question.answer().join();
                 Membership theirs = answer.membership();
-                answering.add(question.address());
-                if (answer.serves()
-                        && theirs != null
-                        && theirs.genesis().cluster().equals(cluster)) {
-                    serving.add(new Serving(question.address(), answer, theirs));
+                if (answering.add(question.address()) && theirs != null) {
+                    running.add(new Running(question.address(), answer, theirs));
                 }
             } catch (CompletionException failure) {
-                if (Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                if (isSilence(failure)) {
                     silent.add(question.address());
-                } else if (!isUnreachable(failure)) {
+                } else if (!isVacant(failure)) {
                     rejecting.add(question.address());
                 }
             }
         }
         rejecting.removeAll(answering);
         silent.removeAll(answering);
-        return new Result(serving, rejecting, silent);
+        silent.removeAll(rejecting);
+        return new Result(running, rejecting, silent);
     }
 
-    private static boolean isUnreachable(Throwable failure) {
+    /** A missing route or name says as little about a member as a timeout, because this machine may be the one that is cut off. */
+    private static boolean isSilence(Throwable failure) {
+        return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED
+                || Throwables.getCausalChain(failure).stream()
+                        .anyMatch(cause -> cause instanceof NoRouteToHostException
+                                || cause instanceof UnknownHostException
+                                || String.valueOf(cause.getMessage()).contains("Network is unreachable"));
+    }
+
+    /** Whether the connection was refused, or the address is one that no node can call. */
+    private static boolean isVacant(Throwable failure) {
         return Throwables.getCausalChain(failure).stream()
-                .anyMatch(cause -> cause instanceof ConnectException
-                        || cause instanceof NoRouteToHostException
-                        || cause instanceof UnknownHostException
-                        || cause instanceof IllegalArgumentException);
+                .anyMatch(cause -> cause instanceof ConnectException || cause instanceof IllegalArgumentException);
     }
 }

@@ -243,6 +243,17 @@ class SnapshotCommandsTest {
     }
 
     @Test
+    void aResultFileThatCannotBeWrittenFailsTheCommandAndKeepsItsWork() {
+        node.answering(200, BINARY, snapshot);
+        String result = "--result-file=" + directory.resolve("missing/result");
+
+        assertThat(save("backup", result).exitCode()).isEqualTo(ExitCode.ERROR);
+        CommandLineRun restored = restore(directory.resolve("backup"), directory.resolve("data"), result);
+        assertThat(restored.exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(restored.errors()).contains("the data is restored");
+    }
+
+    @Test
     void aSnapshotOfEtcdIsReadAndRestored() throws IOException {
         Path file = EtcdSnapshots.in(directory);
         CommandLineRun table = CommandLineRun.of("snapshot", "status", file.toString());
@@ -251,10 +262,12 @@ class SnapshotCommandsTest {
         JsonNode status = json(CommandLineRun.of("snapshot", "status", file.toString(), "-o", "json"));
         assertThat(status.path("revision").asText()).isEqualTo("13");
         JsonNode founded = json(restore(file, directory.resolve("data"), "-o", "json"));
-        assertThat(founded.path("revision").asText()).isEqualTo("13");
+        assertThat(founded.path("revision").asLong())
+                .as("etcd was not fenced, so it may have made later revisions")
+                .isGreaterThan(1_000_000_000);
         assertThat(founded.path("keys").asText()).isEqualTo("114");
         assertThat(founded.path("from_etcd")).isEqualTo(status);
-        assertThat(restore(file, directory.resolve("other")).text())
+        assertThat(restore(file, directory.resolve("other"), "--bump-revision=0").text())
                 .contains(" at revision 13, ", "data of etcd", "Authentication is enabled");
     }
 
@@ -362,6 +375,7 @@ class SnapshotCommandsTest {
                 "--peer=member.invalid:3000",
                 "--http=host:4000",
                 "--grpc=host:5000",
+                "--assume-stopped",
                 "--replaces=" + CLUSTER);
         assertThat(KeptData.in(directory.resolve("data")))
                 .extracting(KeptData::role)
@@ -397,7 +411,9 @@ class SnapshotCommandsTest {
         Path rehearsal = directory.resolve("rehearsal");
         assertThat(replaced(rehearsal, json(restore(file, rehearsal, id, "-ojson"))))
                 .isEqualTo("none");
-        assertThat(restore(file, rehearsal, id, "--replaces", CLUSTER).errors()).contains("--replaces has no effect");
+        CommandLineRun late = restore(file, rehearsal, id, "--replaces", CLUSTER);
+        assertThat(late.errors()).contains("--replaces has no effect");
+        assertThat(late.exitCode()).isEqualTo(ExitCode.CONFLICT);
     }
 
     private static String replaced(Path data, JsonNode founded) throws IOException {
@@ -418,13 +434,14 @@ class SnapshotCommandsTest {
         new HistoryFile(data).write(StandingCodec.encode(member, standing.state()));
         List<String> readmit = List.of("readmit", "--data-dir", data.toString());
 
-        List<String> inspect = List.of("recover", "--dry-run", "-ojson", "--data-dir", data.toString());
+        List<String> inspect = List.of("recover", "--dry-run", "--assume-stopped", "-ojson", "--data-dir", data.toString());
         assertThat(json(run(inspect)).required("rolled_back").asBoolean()).isTrue();
         assertThat(run(List.of("recover", "--dry-run", "--data-dir=" + data)).text())
                 .contains("was rolled back");
         assertThat(run(readmit).errors()).contains("was rolled back", "--force", "paxoskv member remove " + member);
         assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.ERROR);
-        assertThat(run(readmit, "--force").exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(run(readmit, "--force").exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(run(readmit, "--force", "--assume-stopped").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run(readmit).exitCode()).isEqualTo(ExitCode.OK);
         assertThat(json(run(inspect)).required("rolled_back").asBoolean()).isFalse();
         assertThat(run(List.of("readmit", "--force", "--data-dir", directory.toString()))
@@ -439,7 +456,7 @@ class SnapshotCommandsTest {
         JsonNode founded = json(restore(file, data, "-o", "json"));
         Path result = directory.resolve("result");
         JsonNode held = json(run(
-                List.of("recover", "--data-dir", data.toString(), "--dry-run"),
+                List.of("recover", "--data-dir", data.toString(), "--dry-run", "--replaces=none"),
                 "-o",
                 "json",
                 "--result-file",
@@ -537,12 +554,14 @@ class SnapshotCommandsTest {
                         "--http",
                         "host:4000",
                         "--grpc",
-                        "host:5000"),
+                        "host:5000",
+                        "--assume-stopped"),
                 more);
     }
 
     private static CommandLineRun recover(Path data, String cluster, String... more) {
-        return run(List.of("recover", "--data-dir", data.toString(), "--acknowledge-data-loss", cluster), more);
+        return run(
+                List.of("recover", "--data-dir=" + data, "--assume-stopped", "--acknowledge-data-loss", cluster), more);
     }
 
     private static CommandLineRun run(List<String> arguments, String... more) {

@@ -112,12 +112,19 @@ class SnapshotInputTest {
     }
 
     @Test
-    void warnsOfTheDatabaseOfAMember() throws IOException {
+    void usesADatabaseWithoutAHashOnlyOnRequest() throws IOException {
         byte[] saved = EtcdSnapshots.bytes();
+        Path data = directory.resolve("data");
+        String restore = "restore --name n1 --peer a:1 --http a:2 --grpc a:2 --data-dir " + data;
         assertThat(run("status " + file(saved)).errors()).isEmpty();
-        assertThat(run("status " + file(Arrays.copyOf(saved, saved.length - 32)))
-                        .errors())
-                .contains("write-ahead log");
+
+        for (String command : List.of("status", restore)) {
+            assertRejected(command, Arrays.copyOf(saved, saved.length - 32), "add --skip-hash-check");
+            assertThat(data).doesNotExist();
+            assertThat(run(command + " --skip-hash-check " + directory.resolve("file"))
+                            .exitCode())
+                    .isZero();
+        }
     }
 
     private void assertRejected(String command, byte[] content, String reason) throws IOException {
