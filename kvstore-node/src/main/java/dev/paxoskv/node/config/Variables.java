@@ -43,7 +43,6 @@ public final class Variables {
             "TOKEN_FILE",
             "READY_FILE",
             "REPLACES",
-            "ASSUME_STOPPED",
             "RESULT_FILE",
             "SOURCE_PASSWORD",
             "TIMEOUT",
