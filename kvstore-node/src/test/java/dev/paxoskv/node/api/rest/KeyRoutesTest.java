@@ -46,8 +46,9 @@ class KeyRoutesTest extends HttpTestBase {
     }
 
     @Test
-    void aCompressedBodyIsDecodedOrStoredAsSentWithAWarning() throws IOException {
-        assertStored("gzip", gzip(new byte[1]), gzip(new byte[1]), true);
+    void aCompressedBodyIsDecodedOrRejected() throws IOException {
+        assertRejected("gzip", gzip(new byte[1]), 415);
+        assertStored("UTF-8", new byte[1], new byte[1]);
         System.setProperty("decompress-bodies.enabled", "true");
         try {
             assertDecompression();
@@ -62,13 +63,16 @@ class KeyRoutesTest extends HttpTestBase {
         try (OutputStream out = new DeflaterOutputStream(deflated)) {
             out.write(hello);
         }
-        assertStored("GZIP", gzip(hello), hello, false);
-        assertStored("deflate", deflated.toByteArray(), hello, false);
-        assertStored("identity", gzip(hello), gzip(hello), false);
-        assertStored("gzip", hello, hello, true);
-        assertStored("utf-8", hello, hello, true);
-        byte[] tooLarge = gzip(new byte[2 << 20]);
-        assertStored("gzip", tooLarge, tooLarge, true);
+        assertStored("GZIP", gzip(hello), hello);
+        assertStored("deflate", deflated.toByteArray(), hello);
+        assertStored("identity", gzip(hello), gzip(hello));
+        assertRejected("gzip", hello, 400);
+        assertRejected("br", hello, 415);
+        assertRejected("gzip", gzip(new byte[2 << 20]), 413);
+        assertProblem(
+                jsonRequest().header("Content-Encoding", "br").body("{}").post("/api/v1/leases"),
+                415,
+                "unsupported_media_type");
         request()
                 .header("Content-Encoding", "gzip")
                 .contentType("application/json")
@@ -78,10 +82,14 @@ class KeyRoutesTest extends HttpTestBase {
                 .statusCode(201);
     }
 
-    private void assertStored(String coding, byte[] sent, byte[] value, boolean warns) {
+    private void assertRejected(String coding, byte[] sent, int status) {
+        request().header("Content-Encoding", coding).body(sent).put(KV + "b").then().statusCode(status);
+        request().get(KV + "b").then().statusCode(404);
+    }
+
+    private void assertStored(String coding, byte[] sent, byte[] value) {
         Response put = request().header("Content-Encoding", coding).body(sent).put(KV + "a");
         assertThat(put.statusCode()).isIn(200, 201);
-        assertThat(put.headers().hasHeaderWithName("Warning")).isEqualTo(warns);
         assertThat(request().get(KV + "a").asByteArray()).isEqualTo(value);
     }
 

@@ -6,65 +6,63 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.jboss.logging.Logger;
 
-/**
- * Undoes the {@code Content-Encoding} of a body, so that readers get the value that the writer meant. That is an option,
- * because programs may rely on reading the bytes that they sent. A body that is not decoded is used as sent, with a warning.
- */
+/** Undoes the {@code Content-Encoding} of a body or rejects the body, so that readers get the value that the writer meant. */
 final class ContentCoding {
-    private static final Logger LOG = Logger.getLogger(ContentCoding.class);
-    private static final AtomicBoolean LOGGED = new AtomicBoolean();
+    /** Some clients put the character set into this header. */
+    private static final Set<String> NONE = Set.of("", "identity", "utf-8");
 
     private ContentCoding() {}
 
-    /** Returns the content of a body. Never unpacks more than the limit. */
+    /**
+     * Returns the content of a body. Never unpacks more than the limit.
+     *
+     * @throws ProblemException if it cannot
+     */
     static byte[] decode(HttpServerRequest request, byte[] body, int limit) {
         if (body.length == 0 || !request.headers().contains(HttpHeaderNames.CONTENT_ENCODING)) {
             return body;
         }
         String coding = String.join(",", request.headers().getAll(HttpHeaderNames.CONTENT_ENCODING))
-                .strip();
-        if (coding.isEmpty() || coding.equalsIgnoreCase("identity")) {
+                .strip()
+                .toLowerCase(Locale.ROOT);
+        if (NONE.contains(coding)) {
             return body;
         }
         if (!ConfigProvider.getConfig()
                 .getOptionalValue("decompress-bodies.enabled", Boolean.class)
                 .orElse(false)) {
-            warn(request, "the setting paxoskv.decompress-bodies is off");
-            return body;
+            throw unsupported(coding, "the setting paxoskv.decompress-bodies is off");
         }
         try (InputStream in = decoder(coding, new ByteArrayInputStream(body))) {
             byte[] content = in.readNBytes(limit + 1);
-            if (content.length <= limit) {
-                return content;
+            if (content.length > limit) {
+                throw new ProblemException(Problem.bodyTooLarge(limit));
             }
-            warn(request, "its content is larger than " + limit + " bytes");
+            return content;
         } catch (IOException _) {
-            warn(request, "it is not valid gzip or deflate");
+            throw Problem.invalid("invalid body: it does not have its Content-Encoding " + coding);
         }
-        return body;
     }
 
     private static InputStream decoder(String coding, InputStream body) throws IOException {
-        return switch (coding.toLowerCase(Locale.ROOT)) {
+        return switch (coding) {
             case "gzip", "x-gzip" -> new GZIPInputStream(body);
             case "deflate" -> new Deflated(body);
-            default -> throw new ZipException("unknown coding");
+            default -> throw unsupported(coding, "the node knows only gzip and deflate");
         };
     }
 
-    private static void warn(HttpServerRequest request, String reason) {
-        String text = "the Content-Encoding of the body is ignored, because " + reason;
-        request.response().putHeader(HttpHeaderNames.WARNING, "299 - \"" + text + "\"");
-        if (!LOGGED.getAndSet(true)) {
-            LOG.warnf("request of %s: %s; further ones are not logged", request.remoteAddress(), text);
-        }
+    private static ProblemException unsupported(String coding, String reason) {
+        return new ProblemException(Problem.ofStatus(
+                415,
+                "cannot decode the Content-Encoding \"" + coding + "\", because " + reason
+                        + "; send the body uncompressed, or omit the header to store the compressed bytes"));
     }
 
     /** Java reports data that needs a dictionary as empty. */

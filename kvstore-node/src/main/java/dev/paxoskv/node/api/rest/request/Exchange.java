@@ -183,9 +183,20 @@ public final class Exchange {
 
     void readBody(int limit, Consumer<byte[]> next, Consumer<Problem> rejected) {
         // the token API, which alone has errors as text, promises to store a body unchanged
-        Consumer<byte[]> whole = textErrors ? next : body -> next.accept(ContentCoding.decode(request(), body, limit));
+        Consumer<byte[]> whole = textErrors ? next : body -> decode(body, limit, next, rejected);
         Consumer<byte[]> arrived = this::chooseFlow;
         new BodyReader(routing, scope, limit, budget, arrived.andThen(whole), rejected).begin();
+    }
+
+    private void decode(byte[] body, int limit, Consumer<byte[]> next, Consumer<Problem> rejected) {
+        byte[] content;
+        try {
+            content = ContentCoding.decode(request(), body, limit);
+        } catch (ProblemException undecodable) {
+            rejected.accept(undecodable.problem());
+            return;
+        }
+        next.accept(content);
     }
 
     /** With HTTP/1.1, bulk work has a connection for each open request, which must not buy it as many shares. */
