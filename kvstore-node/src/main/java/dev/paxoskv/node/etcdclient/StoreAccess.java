@@ -2,8 +2,10 @@ package dev.paxoskv.node.etcdclient;
 
 import dev.paxoskv.client.internal.http.UserPassword;
 import dev.paxoskv.node.tls.ClientTls;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.time.Duration;
 import java.util.function.Supplier;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,12 @@ public record StoreAccess(
         @Nullable UserPassword user,
         @Nullable Supplier<String> token,
         Duration timeout) {
+    /** A client without credentials. It has no secret to lose, so it trusts every server. */
+    public static StoreAccess ofStranger(Duration timeout) {
+        var anyServer = (X509ExtendedTrustManager) InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
+        return new StoreAccess("--", () -> new ClientTls(anyServer, null), null, null, timeout);
+    }
+
     /** The certificates cannot be read. Once a store is open, that is a transient failure of a call. */
     public static final class UnreadableTls extends RuntimeException {
         public UnreadableTls(RuntimeException cause) {

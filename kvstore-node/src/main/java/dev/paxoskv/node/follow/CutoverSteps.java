@@ -38,18 +38,9 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
         leases = new LeaseCopy(obstacles.source(), obstacles.target());
     }
 
+    /** Also opens the watch and reads all TTLs, so that little remains to be done behind the fence. */
     @Override
     public void check(Stage following) {
-        check(following, false);
-    }
-
-    /** Fails where {@link #check} does, and also if it only seems that the clients cannot use the nodes. */
-    public void dryRun(Stage following) {
-        check(following, true);
-    }
-
-    /** Also opens the watch and reads all TTLs, so that little remains to be done behind the fence. */
-    private void check(Stage following, boolean isDryRun) {
         var _ = obstacles.target().usableStatus();
         obstacles.source().requireRoot();
         revisions.catchUpUsers(following);
@@ -62,7 +53,7 @@ public final class CutoverSteps implements Cutover.Steps, AutoCloseable {
         revisions.catchUpUsers(following);
         refuse(obstacles.all()); // minutes may have passed
         obstacles.risks().forEach(warning -> progress.accept("warning: " + warning));
-        refuse(observer.rehearse(clientSwitch instanceof ExternalSwitch, isDryRun));
+        refuse(observer.rehearse(clientSwitch instanceof ExternalSwitch));
         if (clientSwitch instanceof SwitchScript script && script.isShipped()) {
             refuse(observer.problemsOfBalancer());
             script.rehearse(observer.runningMembers());

@@ -10,6 +10,7 @@ import dev.paxoskv.etcd.MemberListRequest;
 import dev.paxoskv.etcd.SurveyedMember;
 import dev.paxoskv.node.etcdclient.StoreAccess;
 import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.etcdclient.StoreMember;
 import dev.paxoskv.node.follow.EtcdMembers.Running;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.input.Visible;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -47,6 +47,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
      *
      * @param clientAddresses empty for those that the cluster remembers
      * @param metrics empty for etcd's client addresses
+     * @param assumesClientsWork whether a cut-over begins although the nodes seem to reject etcd's clients or their requests
      * @param assumesFenced whether the fence counts as held if etcd stopped before this command saw it
      * @param allowsEarlyExpiry whether a cluster that cannot hold leases may be sealed
      */
@@ -55,6 +56,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
             StoreAccess clientAccess,
             List<URI> metrics,
             boolean assumesNoClients,
+            boolean assumesClientsWork,
             boolean assumesFenced,
             boolean allowsEarlyExpiry,
             Stop stop) {}
@@ -104,7 +106,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
     }
 
     /** Tries before the pause all that it will need after the switch, and returns what would fail then. An external switch vouches for the stop. */
-    List<String> rehearse(boolean isExternal, boolean isDryRun) {
+    List<String> rehearse(boolean isExternal) {
         survey = takeSurvey();
         List<String> found = new ArrayList<>();
         presence()
@@ -126,7 +128,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 + Visible.line(source.members().stream()
                         .flatMap(member -> member.getClientURLsList().stream())
                         .collect(Collectors.joining(", "))));
-        found.addAll(rehearseClients(isDryRun));
+        found.addAll(rehearseClients());
         isConnected = true;
         return found;
     }
@@ -148,53 +150,62 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 .toList();
     }
 
-    private List<String> rehearseClients(boolean isDryRun) {
+    /** No option waives the check that the nodes refuse the clients that etcd refuses. */
+    private List<String> rehearseClients() {
+        List<String> failures = new ArrayList<>(Obstacles.ofLimits(target.status()));
+        List<URI> nodes = reachableNodes(failures::add);
+        Strangers strangers = Strangers.tryAt(
+                running.stream().filter(member -> !member.status().getIsLearner()).map(Running::address),
+                Stream.concat(nodes.stream(), target.store().members().stream().map(StoreMember::address))
+                        .distinct(),
+                patience);
+        failures.addAll(strangers.closures());
         ClientPath path = clientPath();
-        if (path.addresses().isEmpty()) {
-            return rehearseLikeSource(path, isDryRun);
-        }
-        path.problems(Set.of(ownId, source.clusterId()), patience)
-                .forEach(problem -> warn("--client-address does not work yet: " + problem));
-        // Clients that use only gRPC do not need the gateway.
-        return obstacles(
-                path.refusalsAt(reachableNodes(), ownId, patience, this::warn),
-                cause -> isDryRun || cause != Rejection.GATEWAY);
-    }
+        failures.addAll(path.addresses().isEmpty() ? rehearseLikeSource(path, nodes) : rehearseAt(path, nodes));
 
-    /** Describes the refusals that stop this command, and warns of the others. */
-    private List<String> obstacles(List<ClientPath.Refusal> refusals, Predicate<Rejection> stops) {
-        List<String> found = new ArrayList<>();
-        for (ClientPath.Refusal refusal : refusals) {
-            if (stops.test(refusal.cause())) {
-                found.add(refusal.text());
-            } else {
-                warn(refusal.text());
-            }
+        List<String> found = new ArrayList<>(strangers.openings());
+        if (settings.assumesClientsWork()) {
+            failures.forEach(this::warn);
+        } else if (!failures.isEmpty()) {
+            found.addAll(failures);
+            found.add("if you know that your clients can use the nodes nevertheless, add --assume-clients-work");
         }
         return found;
     }
 
+    private List<String> rehearseAt(ClientPath path, List<URI> nodes) {
+        path.problems(Set.of(ownId, source.clusterId()), patience)
+                .forEach(problem -> warn("--client-address does not work yet: " + problem));
+        return path.refusalsAt(nodes, ownId, patience, this::warn).stream()
+                .map(ClientPath.Refusal::text)
+                .toList();
+    }
+
     /**
-     * Without the address of the clients, the scheme and the login of {@code --source} stand for theirs. That is a guess: a proxy
-     * may end TLS, or the switch may reconfigure the clients. So a failure stops only a dry run. The name that the clients use is
-     * unknown, so each node is tried under its own, which its certificate may lack.
+     * Without the address of the clients, the scheme and the login of {@code --source} stand for theirs. The name that the clients
+     * use is unknown, so each node is tried under its own, which its certificate may lack.
      */
-    private List<String> rehearseLikeSource(ClientPath path, boolean isDryRun) {
+    private List<String> rehearseLikeSource(ClientPath path, List<URI> nodes) {
         warn(
                 "without --client-address, nothing checks the host name that the clients use, or that the switch moves them");
         boolean usesTls = source.store().members().stream().anyMatch(member -> Endpoints.isSecure(member.address()));
         UnaryOperator<URI> ownName = node -> ClientPath.withScheme(usesTls ? "https" : "http", node);
-        List<String> found = obstacles(
-                path.refusals(reachableNodes(), ownName, ownId, patience),
-                cause -> isDryRun && cause != Rejection.NAME);
+        List<String> found = new ArrayList<>();
+        for (ClientPath.Refusal refusal : path.refusals(nodes, ownName, ownId, patience)) {
+            if (refusal.cause() == Rejection.NAME) {
+                warn(refusal.text());
+            } else {
+                found.add(refusal.text());
+            }
+        }
         if (!found.isEmpty()) {
             found.add("this assumes that the clients connect like --source. If they do not, give --client-address");
         }
         return found;
     }
 
-    /** Returns a client URL of each node, and warns of the nodes that have none that works before the switch. */
-    private List<URI> reachableNodes() {
+    /** Returns a client URL of each node, and reports the nodes that have none that works before the switch. */
+    private List<URI> reachableNodes(Consumer<String> unreachable) {
         List<URI> nodes = new ArrayList<>();
         for (Member node : target.store()
                 .call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
@@ -204,7 +215,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                     .findFirst()
                     .ifPresentOrElse(
                             nodes::add,
-                            () -> warn("cannot try a client at the node " + Visible.line(node.getName())
+                            () -> unreachable.accept("cannot try a client at the node " + Visible.line(node.getName())
                                     + ", because its client URL does not lead there from here"));
         }
         return nodes;
@@ -394,9 +405,14 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                         .filter(member -> member.status().getLeader() != 0)
                         .map(Running::name)
                         .toList());
-        found.doubts().stream()
-                .filter(doubt -> !settings.stop().covers(doubt))
-                .forEach(doubt -> warn("cannot observe etcd's " + doubt.text()));
+        FollowException.refuse(
+                "the cut-over is complete, but this command cannot check that etcd stays stopped. If you know that"
+                        + " these members have stopped, add --assume-stopped, or --stopped-member if another program has"
+                        + " their ports",
+                found.doubts().stream()
+                        .filter(doubt -> !settings.stop().covers(doubt))
+                        .map(EtcdMembers.Doubt::text)
+                        .toList());
     }
 
     /** Saves a snapshot of etcd, and takes away its quorum for good. Fails unless it then has no leader. */

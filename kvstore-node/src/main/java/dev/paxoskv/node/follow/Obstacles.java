@@ -80,6 +80,12 @@ public record Obstacles(Source source, Target target, RestClient client) {
             found.add("the history is known to reach back only " + Times.span(history)
                     + ". With less than 30m, idle watchers may have to list again after the cut-over");
         }
+        return found;
+    }
+
+    /** Describes the writes that etcd has accepted, and that would fail after a cut-over. */
+    static List<String> ofLimits(FollowStatus status) {
+        List<String> found = new ArrayList<>();
         if (status.getMostPuts() > status.getMaxTxnOps()) {
             found.add("etcd has accepted a transaction with " + status.getMostPuts() + " puts, but max-txn-ops is "
                     + status.getMaxTxnOps() + ". Raise it on all nodes");
@@ -125,6 +131,7 @@ public record Obstacles(Source source, Target target, RestClient client) {
             return List.of(Target.unusable(report.getFailure()));
         }
         List<String> all = new ArrayList<>(report.getObstaclesList());
+        all.addAll(ofLimits(status));
         if (status.getReportAgeMillis() < 0 || status.getReportAgeMillis() > LONGEST_SILENCE.toMillis()) {
             all.add("no follower reports. Start 'paxoskv follow run'");
         } else if (report.getLagMillis() > LONGEST_LAG.toMillis()) {

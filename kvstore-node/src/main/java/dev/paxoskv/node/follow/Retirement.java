@@ -43,10 +43,8 @@ record Retirement(Source source, Supplier<List<Running>> running, Consumer<Strin
     private static final Duration ROUND = Duration.ofMillis(250);
 
     void run(Path snapshot) {
-        if (running.get().stream().noneMatch(Retirement::isLast)) {
-            save(leader(), snapshot);
-            progress.accept("saved a snapshot of etcd in " + snapshot);
-        }
+        save(running.get().stream().filter(Retirement::isLast).findFirst().orElseGet(this::leader), snapshot);
+        progress.accept("saved a snapshot of etcd in " + snapshot);
         long end = System.nanoTime() + LONGEST.toNanos();
         String problem = "it still has a leader";
         while (System.nanoTime() - end < 0) {

@@ -204,12 +204,17 @@ class CutoverIT {
                             "--dry-run",
                             unmoved,
                             "--client-cacert=" + TestCertificates.NODE.authority(),
+                            "--client-cert=" + TestCertificates.USER.certificate(),
+                            "--client-key=" + TestCertificates.USER.key(),
                             "--client-user=root:wrong"))
                     .contains("authentication failed");
             assertThat(stores.expect(4, "cutover", "--dry-run", noMetrics)).contains("without its metrics");
+            assertThat(stores.cutOver(4, "true")).contains("129 puts", "--assume-clients-work");
+            assertThat(stores.expect(1, "status")).containsPattern("obstacle: .*129 puts");
+            stores.restartNodeWith("PAXOSKV_MAX_TXN_OPS", "129");
             assertThat(stores.expect(
                             0, "cutover", "--dry-run", "--max-pause=1m", unmoved, noMetrics, "--assume-no-clients"))
-                    .contains("129 puts", "single voter");
+                    .contains("single voter");
 
             stores.expect(1, "cutover", "--max-pause=1m", "--switch=false", unmoved);
             assertThat(stores.expect(4, "promote", "--timeout=3s")).contains("does not answer at --client-address");
@@ -409,6 +414,7 @@ class CutoverIT {
                     List.of(),
                     etcd.access(),
                     List.of(),
+                    false,
                     false,
                     false,
                     false,

@@ -166,7 +166,13 @@ class CutoverSmokeIT {
         Path ofInterruptedRun = directory.resolve("last.db");
         stores.saveSnapshot(ofInterruptedRun);
         stores.expect(0, "complete", "--end-quorum=" + ofInterruptedRun);
+        Path another = directory.resolve("another.db");
+        stores.expect(0, "complete", "--end-quorum=" + another);
+        assertThat(another).isNotEmptyFile();
         stores.expect(0, "complete");
+
+        stores.etcdProcess().pause();
+        assertThat(stores.expect(4, "complete")).contains("cannot check that etcd stays stopped");
     }
 
     private static void assertStaysSealedBesideAClient(FollowedEtcd stores) {

@@ -13,10 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dry run says "ready" only if the node accepts what the clients of a real etcd send. */
+/** A cut-over and its dry run pass only if the node admits the clients of a real etcd, and no others. */
 @Tag("ci")
 class DryRunIT {
     private static final String READY = "ready for the cut-over";
+    private static final String WAIVER = "--assume-clients-work";
 
     @TempDir
     Path directory;
@@ -31,7 +32,9 @@ class DryRunIT {
                     .contains("requires TLS");
             // the switch may give the clients TLS
             dryRun(stores, 0, "--client-address=" + stores.clientUrl(), trust(TestCertificates.NODE));
-            assertThat(stores.cutOver(0, "true")).containsPattern("warning: .*requires TLS");
+            assertThat(stores.cutOver(4, "true")).contains("requires TLS", WAIVER);
+            assertThat(stores.expect(0, "cutover", "--max-pause=1m", "--switch=true", WAIVER))
+                    .containsPattern("warning: .*requires TLS");
         }
     }
 
@@ -45,8 +48,8 @@ class DryRunIT {
             assertThat(cutOverAt(stores, hosts, "lb.example.org", "--dry-run", 4))
                     .contains("JSON gateway", "--allowed-hosts");
             assertThat(cutOverAt(stores, hosts, "lb", "--dry-run", 0)).doesNotContain("JSON gateway");
-            assertThat(cutOverAt(stores, hosts, "lb.example.org", "--switch=true", 0))
-                    .containsPattern("warning: .*--allowed-hosts");
+            assertThat(cutOverAt(stores, hosts, "lb.example.org", "--switch=true", 4))
+                    .contains("--allowed-hosts", WAIVER);
         }
     }
 
@@ -79,14 +82,30 @@ class DryRunIT {
             String trust = trust(TestCertificates.NODE);
 
             assertThat(dryRun(stores, 0)).doesNotContain("cannot use the node");
-            dryRun(stores, 0, clients, trust, "--client-user=root:secret");
+            String certificate = "--client-cert=" + TestCertificates.USER.certificate();
+            String key = "--client-key=" + TestCertificates.USER.key();
+            dryRun(stores, 0, clients, trust, certificate, key, "--client-user=root:secret");
             assertThat(dryRun(stores, 4, clients.replace("127.0.0.1", "127.0.0.77")))
                     .contains("lacks the name", "127.0.0.77");
-            assertThat(dryRun(stores, 4, clients, trust, "--client-user=root:wrong"))
+            assertThat(dryRun(stores, 4, clients, trust, certificate, key, "--client-user=root:wrong"))
                     .contains("refuses the client's login");
-            assertThat(dryRun(stores, 4, clients, trust)).contains("refuses the client's login");
+            assertThat(dryRun(stores, 4, clients, trust)).contains("refuses the client's certificate");
             assertThat(dryRun(stores, 4, clients, trust(TestCertificates.RENEWED)))
                     .contains("does not trust the node's certificate");
+
+            stores.restartNodeWith("PAXOSKV_TLS_CLIENT_CERT_AUTH", "false");
+            assertThat(dryRun(stores, 4, WAIVER)).contains("etcd requires a client certificate");
+        }
+    }
+
+    /** The command itself has the certificate of root, so its own requests work. */
+    @Test
+    void aNodeThatServesOnlyRootIsAnObstacle() throws IOException {
+        try (FollowedEtcd stores = new FollowedEtcd(directory, false, true)) {
+            stores.start();
+            stores.restartNodeWith("PAXOSKV_LOGIN_REQUIRED", "true");
+
+            assertThat(dryRun(stores, 4)).contains("To admit all clients as etcd does");
         }
     }
 

@@ -61,6 +61,9 @@ final class FollowedEtcd implements AutoCloseable {
         etcdProcess = new NodeProcess(etcdFlags(), directory.resolve("etcd.log"))
                 .launchedBy(EtcdProcess.binary().orElseThrow());
         node = new NodeProcess(nodeFlags(), directory.resolve("node.log"));
+        if (secure && nodeHasTls) {
+            node.with("PAXOSKV_TLS_CLIENT_CERT_AUTH", "true");
+        }
         follower = process("follower", "run", "--compare-interval=5s");
         etcd = new StoreClient(etcdPorts.grpc(), secure);
         copy = new StoreClient(nodeHost, nodePorts.grpc(), nodeHasTls);
@@ -137,11 +140,9 @@ final class FollowedEtcd implements AutoCloseable {
             return login;
         }
         // With TLS and without logins, an administrator needs the certificate of root.
+        TestCertificates own = secure ? TestCertificates.USER : TestCertificates.ROOT;
         return flags(
-                !secure,
-                flags(true, login, "--cacert=" + TestCertificates.NODE.authority()),
-                "--cert=" + TestCertificates.ROOT.certificate(),
-                "--key=" + TestCertificates.ROOT.key());
+                true, login, "--cacert=" + own.authority(), "--cert=" + own.certificate(), "--key=" + own.key());
     }
 
     /** Starts both stores with the keys {@code a} and {@code b} of the revisions 2 and 3. */
@@ -209,6 +210,11 @@ final class FollowedEtcd implements AutoCloseable {
 
     void killNode() {
         node.kill();
+    }
+
+    void restartNodeWith(String variable, String value) {
+        node.with(variable, value);
+        restartNode();
     }
 
     void restartNode() {

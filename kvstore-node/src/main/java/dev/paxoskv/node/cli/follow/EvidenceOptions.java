@@ -32,7 +32,7 @@ final class EvidenceOptions {
             paramLabel = "URL[,URL...]",
             description = "The addresses that the clients use. Each node must accept their scheme and host name, and"
                     + " this cluster goes live only if it answers there. Without other --client options, this"
-                    + " check uses the certificates and the login of --source. Without this option, a dry run"
+                    + " check uses the certificates and the login of --source. Without this option, the check"
                     + " tries the scheme of --source.")
     private List<String> addresses = List.of();
 
@@ -68,6 +68,12 @@ final class EvidenceOptions {
             description = "Do not check whether clients are still connected to etcd. Such clients read old data until"
                     + " etcd stops.")
     private boolean assumesNoClients;
+
+    @Option(
+            names = "--assume-clients-work",
+            description = "Cut over although a node cannot be tried, rejects a client like etcd's, or has lower request"
+                    + " limits than etcd's clients have used. If the clients do fail, they can write to neither store.")
+    private boolean assumesClientsWork;
 
     @Option(
             names = "--assume-fenced",
@@ -109,6 +115,7 @@ final class EvidenceOptions {
                                 .toList(),
                         false),
                 assumesNoClients,
+                assumesClientsWork,
                 assumesFenced,
                 allowsEarlyExpiry,
                 stop.stop());

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
         description = "Check that etcd has stopped, and let the leases that were copied from it expire.",
         footer = """
                 The cluster remembers etcd's addresses, but no credentials, so you need --source only to give \
-                certificates or a login. If the cut-over is already complete, the command fails if it finds that \
-                etcd serves again.
+                certificates or a login. If the cut-over is already complete, the command fails unless it finds \
+                that etcd does not serve.
 
                 Examples:
                   paxoskv follow complete
@@ -77,7 +77,7 @@ final class FollowCompleteCommand extends TargetCommand {
     }
 
     private Observer.Settings settings(Store etcd) {
-        return new Observer.Settings(List.of(), etcd.access(), List.of(), false, false, false, stop.stop());
+        return new Observer.Settings(List.of(), etcd.access(), List.of(), false, false, false, false, stop.stop());
     }
 
     private int printComplete(Stage stage) {

@@ -125,11 +125,11 @@ final class FollowCutoverCommand extends TargetCommand {
                             work.path(),
                             progress)) {
                 if (dryRun) {
-                    return check(target.stage(), steps);
+                    return check(target, steps);
                 }
                 Cutover cutover = new Cutover(target, source, progress);
                 Duration timeToAbort = maxPause.plus(endpoints.timeout().multipliedBy(4));
-                return printLive(signal.guard(timeToAbort, progress, () -> cutover.run(steps, observer)));
+                return printPromoted(target, signal.guard(timeToAbort, progress, () -> cutover.run(steps, observer)));
             }
         }
     }
@@ -150,14 +150,15 @@ final class FollowCutoverCommand extends TargetCommand {
         return script;
     }
 
-    private int check(Stage stage, CutoverSteps steps) {
+    private int check(Target target, CutoverSteps steps) {
+        Stage stage = target.stage();
         if (stage.isLive()) {
-            return printLive(stage);
+            return printPromoted(target, stage);
         }
         if (!stage.isFollowing()) {
             throw new CommandFailure(ExitCode.CONFLICT, Obstacles.unfinished(stage));
         }
-        steps.dryRun(stage);
+        steps.check(stage);
         print("ready for the cut-over; etcd was not changed", stage);
         return ExitCode.OK;
     }

@@ -49,7 +49,7 @@ final class FollowPromoteCommand extends TargetCommand {
                         evidence.settings(console, etcd, target),
                         new StopSignal(),
                         progress)) {
-            return printLive(new Promotion(target, observer, progress).promote(stage));
+            return printPromoted(target, new Promotion(target, observer, progress).promote(stage));
         }
     }
 }

@@ -53,6 +53,13 @@ abstract class TargetCommand extends ClientCommand {
                         .put("final_revision", stage.finalRevision()));
     }
 
+    /** The attempt to complete the cut-over may have found that etcd accepts writes, so this reads the stage again. */
+    final int printPromoted(Target target, Stage live) {
+        Stage now = live.holdsLeases() ? target.stage() : live;
+        int printed = printLive(now);
+        return now.disarmed() && now.holdsLeases() ? ExitCode.CONFLICT : printed;
+    }
+
     final int printLive(Stage live) {
         print(
                 "the cluster is live, and continues after revision " + live.finalRevision()
