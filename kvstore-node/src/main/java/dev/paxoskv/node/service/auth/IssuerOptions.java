@@ -25,4 +25,19 @@ public record IssuerOptions(
         String groupsPrefix,
         @Nullable String keys,
         @Nullable Path authorities,
-        @Nullable Path credentials) {}
+        @Nullable Path credentials) {
+
+    /**
+     * Checks the prefixes.
+     *
+     * @throws IllegalArgumentException if a group could log in as the user of its name
+     */
+    public IssuerOptions {
+        if (groupsClaim != null && userPrefix.equals(groupsPrefix)) {
+            throw new IllegalArgumentException("the users and the groups of " + issuer + " have the same prefix \""
+                    + userPrefix + "\", so a group could log in as the user of its name. Set --oidc-groups-prefix to"
+                    + " another one, such as oidc-group:. In a running cluster, first create the users of the groups"
+                    + " with that prefix");
+        }
+    }
+}

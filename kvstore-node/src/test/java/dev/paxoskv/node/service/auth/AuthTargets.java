@@ -65,7 +65,7 @@ public final class AuthTargets {
         Path keys = Files.writeString(
                 Files.createTempFile("issuer", ".json"), issuer.keys().encode());
         IssuedTokens issued = new IssuedTokens(
-                List.of(new IssuerOptions(ISSUER, "kv", "sub", "", "groups", "", keys.toString(), null, null)),
+                List.of(new IssuerOptions(ISSUER, "kv", "sub", "", "groups", "group:", keys.toString(), null, null)),
                 () -> 0);
         String valid = token(issuer, UNSIGNED);
         Await.until("the node reads the keys of the issuer", Duration.ofMinutes(1), () -> accepts(issued, valid));

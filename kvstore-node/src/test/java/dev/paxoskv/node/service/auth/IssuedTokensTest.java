@@ -92,10 +92,10 @@ class IssuedTokensTest {
         String token =
                 issuer.sign(claims().put("groups", new JsonArray().add("staff").add("developers")));
         assertThat(node.ofToken(token)).isEqualTo(ALICE);
-        store.write(new AddUser("oidc:staff", new byte[0])).join();
-        assertThat(node.ofToken(token).user()).isEqualTo("oidc:staff");
-        store.write(new AddUser("oidc:developers", new byte[0])).join();
-        assertThat(node.ofToken(token).user()).isEqualTo("oidc:developers");
+        store.write(new AddUser("oidc-group:staff", new byte[0])).join();
+        assertThat(node.ofToken(token).user()).isEqualTo("oidc-group:staff");
+        store.write(new AddUser("oidc-group:developers", new byte[0])).join();
+        assertThat(node.ofToken(token).user()).isEqualTo("oidc-group:developers");
         store.write(new AddUser("oidc:alice", new byte[0])).join();
         assertThat(node.ofToken(token)).isEqualTo(ALICE);
     }

@@ -84,7 +84,7 @@ public final class TestIssuer implements AutoCloseable {
     }
 
     IssuerOptions options() {
-        return new IssuerOptions(url(), AUDIENCE, "sub", "oidc:", "groups", "oidc:", null, null, null);
+        return new IssuerOptions(url(), AUDIENCE, "sub", "oidc:", "groups", "oidc-group:", null, null, null);
     }
 
     /** Replaces the keys. */
