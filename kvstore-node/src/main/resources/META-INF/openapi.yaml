@@ -1720,7 +1720,9 @@ paths:
         - Users
       operationId: enableAuth
       summary: Enable authentication
-      description: Afterwards, clients must log in. First create the user `root`, and grant it the role `root`.
+      description: >-
+        Afterwards, clients must log in. First create the user `root`, and grant it the role `root`. The node answers 403
+        if no user with that role could log in.
       responses:
         '200':
           description: Authentication is enabled.
@@ -1791,7 +1793,7 @@ paths:
                   description: The name of the user
                 password:
                   type: string
-                  description: The password. Omit it for a user who logs in with a client certificate.
+                  description: The password, which must not be empty. Omit it for a user who logs in with a client certificate.
       responses:
         '200':
           description: The user was created.
@@ -5879,7 +5881,7 @@ components:
         | 401 | `login_required` | no | The request has no login. |
         | 401 | `login_failed` | no | The user name or the password is wrong. |
         | 401 | `invalid_token` | no | The token is invalid or has expired. |
-        | 403 | `permission_denied` | no | No role of the user permits the request. |
+        | 403 | `permission_denied` | no | No role of the user permits the request, or the change would lock clients out. |
         | 403 | `client_certificate_rejected` | no | The node requires a client certificate, which is missing or revoked. |
         | 403 | `cross_site_request` | no | A browser sent the request for a page of another site. |
         | 404 | `key_not_found`, `path_not_found`, `member_not_found`, `lease_not_found`, `quota_not_found`, `class_not_found`, `user_not_found`, `role_not_found` | no | The key, path, member, lease, quota, class, user or role does not exist. |
@@ -5913,7 +5915,7 @@ components:
         | 412 | `precondition_failed` | no | The condition in `If-Match` or `If-None-Match` does not hold. |
         | 413 | `too_large`, `key_too_large`, `value_too_large`, `request_too_large` | no | The body, a key, a value, or all keys and values together exceed a size limit. |
         | 414 | `uri_too_long` | no | A key in the URI has more than 4 KiB. |
-        | 415 | `unsupported_media_type` | no | The request must have `Content-Type: application/json`. |
+        | 415 | `unsupported_media_type` | no | The request must have `Content-Type: application/json`, or has a `Content-Encoding` that the node does not decode. |
         | 421 | `unknown_host` | no | The node does not know the name in the header `Host`. The setting `allowed-hosts` adds names. |
         | 422 | `sequence_reused` | no | Another request of the client session has this sequence. |
         | 429 | `session_full` | no | The client session holds too many results. Finish its oldest write, and retry with a higher mark. |

@@ -10,6 +10,7 @@ import dev.paxoskv.node.paxos.model.Placement;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.service.auth.IssuerOptions;
+import dev.paxoskv.node.service.auth.RequiredLogin;
 import dev.paxoskv.node.service.auth.RootPassword;
 import dev.paxoskv.node.service.auth.TokenOptions;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -164,7 +165,7 @@ public record NodeConfig(
                             settings.storage().scrubBytesPerSecond()),
                     settings.storage().compareInterval(),
                     IssuerSettings.options(settings),
-                    tokens(settings.login()),
+                    tokens(settings.login(), requiredLogin(settings, binds, tls)),
                     new Placement(
                             settings.memberZone().orElse("").strip(),
                             settings.memberHost().orElse("").strip(),
@@ -207,7 +208,7 @@ public record NodeConfig(
                 .withSharedDirectory(settings.sharedDirectory());
     }
 
-    private static TokenOptions tokens(NodeSettings.Login login) {
+    private static TokenOptions tokens(NodeSettings.Login login, RequiredLogin required) {
         login.rootPasswordFile().ifPresent(RootPassword::read);
         Path signing = login.privateKeyFile().orElse(null);
         return new TokenOptions(
@@ -218,8 +219,22 @@ public record NodeConfig(
                                 .map(file -> TokenOptions.Keys.derive(
                                         login.algorithm().strip(), file)))
                         .orElse(null),
-                login.required() || login.rootPasswordFile().isPresent(),
+                required,
                 login.rootPasswordFile().orElse(null));
+    }
+
+    /** Without TLS, other machines reach a node only with {@code --insecure}, which admits them. */
+    private static RequiredLogin requiredLogin(NodeSettings settings, Binds binds, TlsSettings.Sides tls) {
+        if (settings.login().rootPasswordFile().isPresent()) {
+            return RequiredLogin.BY_PASSWORD_FILE;
+        }
+        boolean meetsStrangers = tls.clients()
+                .filter(side -> binds.admitRemoteClients(side.requiresClientCertificate()))
+                .isPresent();
+        return settings.login()
+                .required()
+                .map(isRequired -> isRequired ? RequiredLogin.BY_SETTING : RequiredLogin.NO)
+                .orElse(meetsStrangers && !settings.insecure() ? RequiredLogin.BY_DEFAULT : RequiredLogin.NO);
     }
 
     private static long tailEntries(NodeSettings.Storage settings) {
@@ -338,7 +353,7 @@ public record NodeConfig(
 
     /** Whether other machines can send requests without a client certificate while authentication is disabled. */
     public boolean admitsRemoteClientsWithoutCertificate() {
-        return !tokens.loginRequired()
+        return tokens.requiredLogin() == RequiredLogin.NO
                 && binds.admitRemoteClients(
                         tls.filter(TlsOptions::requiresClientCertificate).isPresent());
     }

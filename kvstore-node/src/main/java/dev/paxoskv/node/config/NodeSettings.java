@@ -166,8 +166,8 @@ public interface NodeSettings {
     Duration grpcKeepaliveMinTime();
 
     /**
-     * Whether the REST API decompresses a request body that has a {@code Content-Encoding}. Otherwise the node stores
-     * the body as it was sent.
+     * Whether the REST API decompresses a request body that has a {@code Content-Encoding}. Otherwise the node
+     * rejects such a request.
      */
     @WithDefault("false")
     @WithConverter(StrictBoolean.class)
@@ -434,10 +434,12 @@ public interface NodeSettings {
         /**
          * Whether the node rejects clients until authentication is enabled. Until then, it serves only a client with
          * the certificate of the user {@code root}.
+         *
+         * <p>Default: {@code true} if other machines can connect without a client certificate, unless {@code insecure}
+         * is set.
          */
-        @WithDefault("false")
         @WithConverter(StrictBoolean.class)
-        boolean required();
+        Optional<Boolean> required();
 
         /**
          * A file with the password of the user {@code root}. The node sets this password, and enables authentication.
@@ -489,8 +491,8 @@ public interface NodeSettings {
         Optional<String> groupsClaim();
 
         /**
-         * The prefix that the node adds to group names. {@code -} means no prefix. Give groups another prefix than
-         * users, such as {@code oidc-group:}.
+         * The prefix that the node adds to group names. {@code -} means no prefix. With a claim for groups, it must
+         * differ from the prefix of users, so set one such as {@code oidc-group:}.
          */
         @WithDefault("oidc:")
         String groupsPrefix();

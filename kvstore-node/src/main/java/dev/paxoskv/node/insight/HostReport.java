@@ -59,8 +59,8 @@ public record HostReport(
                         "root_password_differs",
                         "On %s, the file with the password of root differs from the password that the cluster accepts."
                                 .formatted(String.join(", ", stale)),
-                        "Put the right password into the file of each member. A member applies its file when the file"
-                                + " changes, and at each start, so an old file brings an old password back."));
+                        "Put the right password into the file of each member. A member applies its file only when the"
+                                + " content changes."));
     }
 
     /** A slow answer cannot cause a notice, because only the gap between two ranges counts. */

@@ -201,6 +201,7 @@ final class ClusterMember implements RenewalBackup {
     private void checkSettings(NodeStorage opened) {
         Rejoin.membership(opened)
                 .ifPresent(found -> IdentityCheck.check(config, opened.member(), found.genesis(), found.latest()));
+        LoginCheck.check(config, opened);
     }
 
     private FormationRunner runner(NodeStorage opened, Optional<Membership> membership) {

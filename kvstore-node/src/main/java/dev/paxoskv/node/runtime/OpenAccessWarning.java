@@ -3,14 +3,15 @@ package dev.paxoskv.node.runtime;
 import dev.paxoskv.node.config.NodeConfig;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.scope.PeriodicTasks;
+import dev.paxoskv.node.service.auth.RequiredLogin;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 /**
- * Warns when a node begins to serve other machines without authentication. Whether authentication is enabled is part of
- * the replicated state, so it is known only when the node is ready, and can change at any time.
+ * Says what disabled authentication means for a node that other machines reach: it serves all of them, or rejects them. Whether
+ * authentication is enabled is part of the replicated state, so it is known only when the node is ready, and can change at any time.
  */
 final class OpenAccessWarning {
     private static final Logger LOG = Logger.getLogger(OpenAccessWarning.class);
@@ -35,7 +36,7 @@ final class OpenAccessWarning {
 
     /** Checks in the background. */
     void start(PeriodicTasks tasks) {
-        if (config.admitsRemoteClientsWithoutCertificate()) {
+        if (config.admitsRemoteClientsWithoutCertificate() || isClosedByDefault()) {
             tasks.every("open access", Duration.ZERO, INTERVAL, this::check);
         }
     }
@@ -45,11 +46,24 @@ final class OpenAccessWarning {
         if (!isReady.getAsBoolean()) {
             return;
         }
-        boolean isOpen = config.admitsRemoteClientsWithoutCertificate() && !hasLogins.getAsBoolean();
-        if (isOpen && !hasWarned) {
+        boolean lacksLogins = !hasLogins.getAsBoolean();
+        if (lacksLogins && !hasWarned) {
+            warn();
+        }
+        hasWarned = lacksLogins;
+    }
+
+    private void warn() {
+        if (isClosedByDefault()) {
+            log.accept(config.name() + " serves only the certificate of root, because authentication is disabled:"
+                    + " enable it, or use --client-cert-auth, or admit all clients with PAXOSKV_LOGIN_REQUIRED=false");
+        } else if (config.admitsRemoteClientsWithoutCertificate()) {
             log.accept(config.name() + " serves other machines without authentication, so anyone who can connect can"
                     + " read and change all data: enable authentication, or use TLS with --client-cert-auth");
         }
-        hasWarned = isOpen;
+    }
+
+    private boolean isClosedByDefault() {
+        return config.tokens().requiredLogin() == RequiredLogin.BY_DEFAULT;
     }
 }

@@ -235,7 +235,8 @@ public final class Server {
         Path file = config.tokens().rootPasswordFile();
         if (file != null) {
             service.awaitLogins();
-            new RootPassword(service, file, vitals::staleRootPassword).start(rootPassword);
+            new RootPassword(service, file, LoginCheck.appliedPassword(config), vitals::staleRootPassword)
+                    .start(rootPassword);
         }
     }
 

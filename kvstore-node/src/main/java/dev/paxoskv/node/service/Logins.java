@@ -7,6 +7,7 @@ import dev.paxoskv.node.service.audit.AuditedRequest;
 import dev.paxoskv.node.service.auth.Applicant;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.auth.Certificates;
+import dev.paxoskv.node.service.auth.RequiredLogin;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Principal;
@@ -61,7 +62,8 @@ public final class Logins {
      * users to check a password against, and its status has only its id, addresses, version and what it waits for.
      */
     public boolean hasPublicStatus() {
-        return authenticator.requiredLogin().hasRootPassword()
+        RequiredLogin rule = authenticator.requiredLogin();
+        return (rule == RequiredLogin.BY_PASSWORD_FILE || rule == RequiredLogin.BY_DEFAULT)
                 && node.status().genesis().isEmpty();
     }
 

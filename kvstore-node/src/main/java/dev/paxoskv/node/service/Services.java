@@ -67,7 +67,7 @@ public final class Services implements AutoCloseable {
         sessions = new ClientSessions(access);
         keyValues = new KeyValues(access, leases, sessions);
         locks = new Locks(access, leases, backend.watches());
-        users = new Users(access, authenticator);
+        users = new Users(access, authenticator, tls.identifiesUsers());
         quotas = new Quotas(access);
         following = new Following(access);
         overview = new Overview(access, backend.cluster(), backend.watches());

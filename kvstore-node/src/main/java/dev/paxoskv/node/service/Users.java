@@ -5,6 +5,7 @@ import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.service.auth.EtcdPassword;
+import dev.paxoskv.node.service.auth.Lockout;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.Role;
 import dev.paxoskv.node.statemachine.User;
@@ -21,8 +22,10 @@ import java.util.function.Supplier;
 public final class Users {
     private final Access access;
     private final Authenticator authenticator;
+    private final Lockout lockout;
 
-    Users(Access access, Authenticator authenticator) {
+    Users(Access access, Authenticator authenticator, boolean acceptsCertificates) {
+        lockout = new Lockout(authenticator, acceptsCertificates);
         this.access = access;
         this.authenticator = authenticator;
     }
@@ -85,7 +88,16 @@ public final class Users {
     /** Changes users or roles, or whether clients have to log in. */
     public CompletableFuture<AuthReply> change(RequestContext request, AuthOperation change) {
         authenticator.requiredLogin().check(change);
-        return access.write(request, change, AuthReply.class);
+        if (!Lockout.canFollow(change)) {
+            return access.write(request, change, AuthReply.class);
+        }
+        return access.state(request, Consistency.LINEARIZABLE).thenCompose(view -> {
+            if (lockout.follows(change, view.auth())) {
+                view.authorization().requireAdministrator();
+                throw Lockout.rejection();
+            }
+            return access.write(request, change, AuthReply.class);
+        });
     }
 
     /** Makes a change with the hash of a password. Checks the permission first, because hashing takes long. */

@@ -128,6 +128,13 @@ public final class NodeTls implements AutoCloseable {
         return protectsAdministration;
     }
 
+    /** Whether a client can log in with a certificate. */
+    public boolean identifiesUsers() {
+        return identity != null
+                && identity.options().verifiesClients()
+                && identity.options().policy().identifiesUsers();
+    }
+
     /** Whether the node has a certificate that is valid for a host. */
     public boolean isCertifiedFor(String host) {
         return identity != null && CertificateHosts.include(identity.certificate(), host);

@@ -181,7 +181,7 @@ final class PackageTable {
             entry("service.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
             entry("service.audit", Set.of("storage")),
-            entry("service.auth", Set.of("input", "scope", "memory", "statemachine", "replica", "tls")),
+            entry("service.auth", Set.of("input", "scope", "memory", "statemachine", "storage", "replica", "tls")),
             entry(
                     "service",
                     Set.of(

@@ -51,6 +51,10 @@ class OpenAccessWarningTest {
         assertThat(warns(settings)).isFalse();
         settings.put("paxoskv.listen", "0.0.0.0");
         assertThat(warns(settings)).isTrue();
+        assertThat(log).singleElement().asString().contains("serves only the certificate of root");
+        settings.put("paxoskv.login.required", "false");
+        assertThat(warns(settings)).isTrue();
+        assertThat(log).singleElement().asString().contains("without authentication");
         settings.put("paxoskv.tls.client-cert-auth", "true");
         assertThat(warns(settings)).isFalse();
     }

@@ -97,7 +97,7 @@ public final class Authenticator implements AutoCloseable {
         this.millis = millis;
         passwords = new Passwords(iterations);
         tokenLife = options.life();
-        requiredLogin = new RequiredLogin(options.loginRequired(), options.rootPasswordFile() != null);
+        requiredLogin = options.requiredLogin();
         tokens = new Tokens(millis, tokenLife);
         TokenOptions.Keys keys = options.keys();
         shared = keys == null ? null : new SharedKeyTokens(keys, tokenLife, millis);
@@ -114,6 +114,11 @@ public final class Authenticator implements AutoCloseable {
     /** What this node permits while authentication is disabled. */
     public RequiredLogin requiredLogin() {
         return requiredLogin;
+    }
+
+    /** Whether a user could log in with a token that another program has issued. */
+    boolean acceptsOtherTokensOf(String user) {
+        return shared != null || issued.canName(user);
     }
 
     /** How long a new token is valid. */

@@ -63,6 +63,10 @@ final class IssuedTokens implements AutoCloseable {
 
     private record Verified(List<String> users, long until, long expiry) {}
 
+    boolean canName(String user) {
+        return issuers.stream().anyMatch(issuer -> issuer.canName(user));
+    }
+
     boolean hasIssuers() {
         return !issuers.isEmpty();
     }

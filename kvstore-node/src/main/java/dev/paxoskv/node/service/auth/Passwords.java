@@ -47,13 +47,18 @@ final class Passwords {
         byte[] salt = new byte[SALT_BYTES];
         byte[] expected = new byte[HASH_BYTES];
         int rounds = iterations;
-        boolean known = hash.length == 1 + Integer.BYTES + SALT_BYTES + HASH_BYTES && hash[0] == FORMAT;
+        boolean known = isHash(hash);
         if (known) {
             ByteBuffer stored = ByteBuffer.wrap(hash, 1, hash.length - 1);
             rounds = stored.getInt();
             stored.get(salt).get(expected);
         }
         return MessageDigest.isEqual(derive(password, salt, rounds), expected) && known;
+    }
+
+    /** Whether these bytes have the format of {@link #hash}. */
+    static boolean isHash(byte[] hash) {
+        return hash.length == 1 + Integer.BYTES + SALT_BYTES + HASH_BYTES && hash[0] == FORMAT;
     }
 
     private static byte[] derive(String password, byte[] salt, int rounds) {

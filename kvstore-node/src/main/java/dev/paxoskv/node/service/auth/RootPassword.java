@@ -24,9 +24,9 @@ import org.jboss.logging.Logger;
 /**
  * Gives the user root the password in a file, and enables authentication. {@link RequiredLogin} keeps the node closed until then.
  *
- * <p>A node applies its file at its start, when the content changes, and when authentication is disabled. It does not defend the
- * password against other members, so one whose file is replaced later does not bring the old password back meanwhile. It
- * only reports that the stored password differs from its file.
+ * <p>A node applies its file when the content differs from the {@link AppliedPassword}, and when authentication is disabled. It
+ * does not defend the password against other members, so one with an old file does not bring the old password back, not even at
+ * its start. It only reports that the stored password differs from its file.
  *
  * <p>All members do this at once. Each write runs on behalf of the login that it replaces, so only the first one ends the logins
  * of clients. One thread calls, and blocks.
@@ -34,6 +34,10 @@ import org.jboss.logging.Logger;
 public final class RootPassword {
     private static final Logger LOG = Logger.getLogger(RootPassword.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** Gets the password if root cannot have one. Only disabling authentication would allow replacing that user. */
+    private static final String SUBSTITUTE = "root-recovery";
+
     private static final int MAX_CHARS = 64 << 10;
 
     /** Fewer failures in a row are normal, because members compete. */
@@ -44,6 +48,7 @@ public final class RootPassword {
 
     private final ReplicatedStore node;
     private final Path file;
+    private final AppliedPassword saved;
     private final Passwords passwords;
     private final Consumer<String> warnings;
     private final Consumer<Boolean> staleness;
@@ -59,19 +64,21 @@ public final class RootPassword {
      *
      * @param staleness gets whether the stored password differs from the file, whenever one of them has changed
      */
-    public RootPassword(ReplicatedStore node, Path file, Consumer<Boolean> staleness) {
-        this(node, file, new Passwords(Passwords.ITERATIONS), LOG::warn, staleness);
+    public RootPassword(ReplicatedStore node, Path file, AppliedPassword saved, Consumer<Boolean> staleness) {
+        this(node, file, saved, new Passwords(Passwords.ITERATIONS), LOG::warn, staleness);
     }
 
     RootPassword(
             ReplicatedStore node,
             Path file,
+            AppliedPassword saved,
             Passwords passwords,
             Consumer<String> warnings,
             Consumer<Boolean> staleness) {
         this.staleness = staleness;
         this.node = node;
         this.file = file;
+        this.saved = saved;
         this.passwords = passwords;
         this.warnings = warnings;
     }
@@ -112,11 +119,12 @@ public final class RootPassword {
         }
         try {
             String password = read(file);
-            if (!password.equals(applied) || !node.auth().isEnabled()) {
+            if (!node.auth().isEnabled() || hasChanged(password)) {
                 compared = apply(password);
-                applied = password;
+                saved.write(compared);
                 staleness.accept(false);
             }
+            applied = password;
             compare();
             checksSinceSuccess = 0;
         } catch (IllegalArgumentException | IllegalStateException | CompletionException failure) {
@@ -126,19 +134,30 @@ public final class RootPassword {
         }
     }
 
+    private boolean hasChanged(String password) {
+        return applied.isEmpty() ? !saved.isUnchanged(password, passwords) : !password.equals(applied);
+    }
+
     private void compare() {
-        User root = node.auth().user(ROOT);
-        if (root == null || Arrays.equals(root.password(), compared)) {
+        AuthState auth = node.auth();
+        User user = auth.user(holderIn(auth));
+        if (user == null || Arrays.equals(user.password(), compared)) {
             return;
         }
-        compared = root.password();
+        compared = user.password();
         boolean isStale = !passwords.matches(applied, compared);
         staleness.accept(isStale);
         if (isStale) {
-            warnings.accept("the password of root has changed, and now differs from the one in " + file
-                    + ". Another member may have started with an old file. Put the right password into the file of"
-                    + " each member");
+            warnings.accept("the password of " + user.name() + " differs from the one in " + file
+                    + ", which this node applies only when it changes. Put the right password into the file of each"
+                    + " member");
         }
+    }
+
+    /** The user that gets the password. */
+    private static String holderIn(AuthState auth) {
+        User root = auth.user(ROOT);
+        return auth.isEnabled() && root != null && root.password().length == 0 ? SUBSTITUTE : ROOT;
     }
 
     /**
@@ -150,21 +169,28 @@ public final class RootPassword {
         AuthState auth = node.read(Consistency.LINEARIZABLE).join().auth();
         User root = auth.user(ROOT);
         Principal login = root == null ? Principal.ANONYMOUS : new Principal(ROOT, root.credential());
-        byte[] hash = root == null ? passwords.hash(password) : root.password();
-        if (root == null) {
-            write(login, new Operation.AddUser(ROOT, hash));
-        } else if (root.password().length == 0) {
-            throw new IllegalStateException("root was created without a password, so it cannot get one."
-                    + " Restart all nodes without the file, disable authentication, and delete that user");
-        } else if (!passwords.matches(password, root.password())) {
+        String name = holderIn(auth);
+        User user = auth.user(name);
+        if (user != null && user.password().length == 0) { // such a user can never get a password
+            write(login, new Operation.DeleteUser(name));
+            user = null;
+        }
+        byte[] hash = user == null ? passwords.hash(password) : user.password();
+        if (user == null) {
+            write(login, new Operation.AddUser(name, hash));
+        } else if (!passwords.matches(password, hash)) {
             hash = passwords.hash(password);
-            write(login, new Operation.ChangePassword(ROOT, hash));
-            LOG.infof("changed the password of root to the one in %s", file);
+            write(login, new Operation.ChangePassword(name, hash));
+            LOG.infof("changed the password of %s to the one in %s", name, file);
+        }
+        if (user == null || !user.isAdministrator()) {
+            write(login, new Operation.GrantRole(name, ROOT));
         }
         if (!auth.isEnabled()) {
-            write(login, new Operation.GrantRole(ROOT, ROOT));
             write(login, new Operation.SwitchAuth(true));
             LOG.infof("enabled authentication, with the password of root in %s", file);
+        } else if (name.equals(SUBSTITUTE)) {
+            LOG.infof("root cannot have a password, so the administrator %s has the one in %s", name, file);
         }
         return hash;
     }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.service.auth;
 
 import static dev.paxoskv.node.service.auth.InvalidTokenException.quote;
 
+import dev.paxoskv.node.statemachine.AuthState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,13 +47,6 @@ final class TokenIssuer {
         this.options = options;
         this.millis = millis;
         source = new KeySource(options, System.getenv());
-        if (options.groupsClaim() != null && options.userPrefix().equals(options.groupsPrefix())) {
-            LOG.warnf(
-                    "users and groups of the token issuer %s have the same prefix, so a group can log in as the user of its"
-                            + " name, and the reverse; create the users of the groups with another prefix, such as"
-                            + " oidc-group:, and then set --oidc-groups-prefix to it",
-                    options.issuer());
-        }
     }
 
     /**
@@ -70,6 +64,13 @@ final class TokenIssuer {
     /** How often in a row the keys could not be read. */
     int failures() {
         return failures.get();
+    }
+
+    /** Whether its tokens can stand for a user. An issuer without a prefix, such as Kubernetes, is not expected to know root. */
+    boolean canName(String user) {
+        return !user.equals(AuthState.ROOT)
+                && (user.startsWith(options.userPrefix())
+                        || (options.groupsClaim() != null && user.startsWith(options.groupsPrefix())));
     }
 
     boolean hasIssued(Map<String, Object> claims) {

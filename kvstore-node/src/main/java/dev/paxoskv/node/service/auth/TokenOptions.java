@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param life how long a token is valid
  * @param keys those of JSON Web Tokens; null if each node signs with a key of its own
- * @param loginRequired whether only the certificate of the user root is served until authentication is enabled
+ * @param requiredLogin whether only the certificate of the user root is served until authentication is enabled
  * @param rootPasswordFile the file of the {@link RootPassword}; null if administrators manage that user
  */
 public record TokenOptions(
         Duration life,
         @Nullable Keys keys,
-        boolean loginRequired,
+        RequiredLogin requiredLogin,
         @Nullable Path rootPasswordFile) {
-    public static final TokenOptions DEFAULT = new TokenOptions(Tokens.LIFE, null, false, null);
+    public static final TokenOptions DEFAULT = new TokenOptions(Tokens.LIFE, null, RequiredLogin.NO, null);
 
     /**
      * Checks the life.

@@ -195,6 +195,21 @@ class AuthResourcesTest extends HttpTestBase {
     }
 
     @Test
+    void authenticationIsNotEnabledWhileNoAdministratorCouldLogIn() {
+        assertThat(code(jsonRequest().body("{\"name\":\"root\",\"password\":\"\"}").post(AUTH + "/users")))
+                .isEqualTo("bad_request");
+        done(jsonRequest().body("{\"name\":\"root\"}").post(AUTH + "/users"));
+        done(jsonRequest().put(AUTH + "/users/root/roles/root"));
+        assertThat(jsonRequest().post(AUTH + "/enable").asString()).contains("no administrator could log in");
+
+        done(jsonRequest().body("{\"name\":\"alice\",\"password\":\"wonder\"}").post(AUTH + "/users"));
+        done(jsonRequest().put(AUTH + "/users/alice/roles/root"));
+        done(jsonRequest().post(AUTH + "/enable"));
+        assertThat(request().header(basic("alice", "wonder")).delete(AUTH + "/users/alice").asString())
+                .contains("no administrator could log in");
+    }
+
+    @Test
     void aPasswordCannotBeChangedToTheEmptyOne() {
         enable();
         assertThat(code(jsonRequest().header(ROOT).body("{\"password\":\"\"}").put(AUTH + "/users/alice/password")))

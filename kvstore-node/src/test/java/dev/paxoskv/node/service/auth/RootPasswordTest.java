@@ -31,23 +31,43 @@ class RootPasswordTest {
     Path directory;
 
     @Test
-    void aMemberReportsThatAnotherOneHasBroughtAnOldPasswordBack() throws IOException {
-        RootPassword updated = start("a", "new");
-        start("b", "new");
-        checkTenTimes(updated);
-        assertThat(stale).containsEntry("a", false);
+    void aReturningMemberReportsItsOldFileAndDoesNotApplyIt() throws IOException {
+        RootPassword updated = start("a", "leaked");
+        start("b", "leaked");
+        file("a", "new");
+        updated.check();
         assertThat(warnings).isEmpty();
 
-        RootPassword returning = start("c", "leaked");
-        checkTenTimes(updated);
-        assertThat(stale).containsEntry("a", true).containsEntry("c", false);
+        RootPassword returning = start("b", "leaked");
+        checkTenTimes(returning);
+        assertThat(opensWith("new")).isTrue();
+        assertThat(stale).containsEntry("a", false).containsEntry("b", true);
         assertThat(warnings).singleElement().asString().contains("password of root", "differs");
 
-        file("c", "new");
+        file("b", "new");
         returning.check();
-        updated.check();
         assertThat(stale).doesNotContainValue(true);
         assertThat(warnings).hasSize(1);
+    }
+
+    @Test
+    void aNewMemberAppliesOnlyLaterChangesOfItsFile() throws IOException {
+        start("a", "new");
+        saved("b").beginAsNewMember();
+        start("b", "leaked");
+        assertThat(opensWith("new")).isTrue();
+        start("b", "newer");
+        assertThat(opensWith("newer")).isTrue();
+    }
+
+    @Test
+    void aFileResetsThePasswordAgainAfterAStartWithoutIt() throws IOException {
+        saved("a").beginAsNewMember();
+        start("a", "reset");
+        saved("a").forget();
+        write(new Operation.ChangePassword("root", passwords.hash("forgotten")));
+        start("a", "reset");
+        assertThat(opensWith("reset")).isTrue();
     }
 
     @Test
@@ -105,16 +125,26 @@ class RootPasswordTest {
     }
 
     @Test
-    void reportsARootThatCannotHaveAPassword() throws IOException {
+    void replacesARootWithoutAPasswordWhileAuthenticationIsDisabled() throws IOException {
         write(new Operation.AddUser("root", new byte[0]));
+        start("a", "secret");
+        assertThat(opensWith("secret")).isTrue();
+    }
+
+    @Test
+    void letsTheOwnerIntoAClusterWhoseRootHasNoPassword() throws IOException {
+        write(new Operation.AddUser("root", new byte[0]));
+        write(new Operation.GrantRole("root", "root"));
+        write(new Operation.SwitchAuth(true));
         checkTenTimes(start("a", "secret"));
-        assertThat(store.auth().isEnabled()).isFalse();
-        assertThat(warnings).singleElement().asString().contains("created without a password");
+        assertThat(opensWith("root-recovery", "secret")).isTrue();
+        assertThat(warnings).isEmpty();
     }
 
     @Test
     void theSettingClosesTheNodeAndNeedsAUsableFile() throws IOException {
-        assertThat(configWith(file("a", "secret")).tokens().loginRequired()).isTrue();
+        assertThat(configWith(file("a", "secret")).tokens().requiredLogin())
+                .isEqualTo(RequiredLogin.BY_PASSWORD_FILE);
         assertThatThrownBy(() -> configWith(file("a", ""))).hasMessageContaining("on one line");
     }
 
@@ -133,13 +163,13 @@ class RootPasswordTest {
     @Test
     void clientsCannotChangeWhatTheFileDecides() {
         Operation ofRoot = new Operation.ChangePassword("root", new byte[1]);
-        RequiredLogin rules = new RequiredLogin(true, true);
+        RequiredLogin rules = RequiredLogin.BY_PASSWORD_FILE;
         for (Operation change : List.of(ofRoot, new Operation.SwitchAuth(false))) {
             assertThatThrownBy(() -> rules.check(change)).hasMessageContaining("root-password-file");
         }
         rules.check(new Operation.ChangePassword("alice", new byte[1]));
         rules.check(new Operation.SwitchAuth(true));
-        new RequiredLogin(true, false).check(ofRoot);
+        RequiredLogin.BY_SETTING.check(ofRoot);
     }
 
     private static NodeConfig configWith(Path file) {
@@ -152,9 +182,13 @@ class RootPasswordTest {
 
     private RootPassword start(String name, String password) throws IOException {
         RootPassword member = new RootPassword(
-                store, file(name, password), passwords, warnings::add, isStale -> stale.put(name, isStale));
+                store, file(name, password), saved(name), passwords, warnings::add, isStale -> stale.put(name, isStale));
         member.check();
         return member;
+    }
+
+    private AppliedPassword saved(String name) throws IOException {
+        return new AppliedPassword(Files.createDirectories(directory.resolve("data-" + name)));
     }
 
     private static void checkTenTimes(RootPassword member) {
@@ -172,7 +206,14 @@ class RootPasswordTest {
     }
 
     private boolean opensWith(String password) {
-        User root = store.auth().user("root");
-        return store.auth().isEnabled() && root != null && passwords.matches(password, root.password());
+        return opensWith("root", password);
+    }
+
+    private boolean opensWith(String name, String password) {
+        User user = store.auth().user(name);
+        return store.auth().isEnabled()
+                && user != null
+                && user.isAdministrator()
+                && passwords.matches(password, user.password());
     }
 }

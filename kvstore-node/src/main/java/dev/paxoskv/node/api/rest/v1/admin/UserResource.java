@@ -64,6 +64,9 @@ public class UserResource {
     @Consumes(MediaType.APPLICATION_JSON)
     public CompletionStage<Changed> add(RoutingContext http, NewUser body) {
         String password = body.password();
+        if ("".equals(password)) {
+            throw Problem.invalid("invalid body: password must not be empty; omit it for a user without a password");
+        }
         return password == null
                 ? change(http, new AddUser(body.name(), NO_PASSWORD))
                 : users.changeWithPassword(context(http), password, hash -> new AddUser(body.name(), hash))
