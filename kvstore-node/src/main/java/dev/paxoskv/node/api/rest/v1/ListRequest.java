@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class ListRequest {
     static final int DEFAULT_LIMIT = 1000;
     static final int MAX_LIMIT = 10_000;
+    static final String IF_NONE_CREATED_AFTER = "if_none_created_after";
 
     /** The start of a range of all keys: no key is before a single zero byte. */
     private static final byte[] FIRST = {0};
@@ -56,7 +57,7 @@ final class ListRequest {
 
     /** Parses the parameters of a deletion. The range is required, so that a misspelled parameter does not delete all keys. */
     static DeleteRange delete(RequestTarget target) {
-        target.requireOnly("prefix", "start", "end", OnceHeader.PARAMETER);
+        target.requireOnly("prefix", "start", "end", IF_NONE_CREATED_AFTER, OnceHeader.PARAMETER);
         boolean prefixed = isGiven(target.bytes("prefix"));
         boolean bounded = isGiven(target.bytes("start")) && isGiven(target.bytes("end"));
         if (!prefixed && !bounded) {

@@ -7,11 +7,18 @@ import dev.paxoskv.node.api.rest.request.Exchange;
 import dev.paxoskv.node.api.rest.request.Json;
 import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.OnceHeader;
+import dev.paxoskv.node.api.rest.request.Problem;
+import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.RangePage;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.statemachine.command.Operation.Txn;
+import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.DeleteReply;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -21,6 +28,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.io.ByteArrayOutputStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -85,8 +93,24 @@ public class ListResource {
     public CompletionStage<DeleteResult> delete(RoutingContext http) {
         RequestTarget target = Exchange.of(http).target();
         OnceHeader.read(Exchange.of(http), target);
-        return services.keyValues()
-                .write(context(http), ListRequest.delete(target))
-                .thenApply(reply -> new DeleteResult(((DeleteReply) reply).deleted(), reply.revision()));
+        DeleteRange delete = ListRequest.delete(target);
+        long seen = target.positive(ListRequest.IF_NONE_CREATED_AFTER, 0);
+        CompletionStage<Reply> deleted =
+                seen == 0 ? services.keyValues().write(context(http), delete) : deleteIfSeen(http, delete, seen);
+        return deleted.thenApply(reply -> new DeleteResult(((DeleteReply) reply).deleted(), reply.revision()));
+    }
+
+    /** Fails if the range has a key that did not exist at the revision that the client has seen. */
+    private CompletionStage<Reply> deleteIfSeen(RoutingContext http, DeleteRange delete, long seen) {
+        Compare allSeen = Compare.number(delete.key(), Compare.Target.CREATE_REVISION, Compare.Result.LESS, seen + 1)
+                .withRangeEnd(delete.rangeEnd());
+        Txn txn = new Txn(List.of(allSeen), List.of(delete), List.of());
+        return services.keyValues().txn(context(http), txn, Consistency.LINEARIZABLE, reply -> {
+            if (!reply.succeeded()) {
+                throw new ProblemException(Problem.preconditionFailed(
+                        "no key was deleted, because the range has a key that was created after revision " + seen));
+            }
+            return reply.responses().getFirst();
+        });
     }
 }
