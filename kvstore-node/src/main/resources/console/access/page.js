@@ -71,7 +71,7 @@ function switchLogin({ auth_enabled: isOn }) {
   return ask({
     title: isOn ? 'Turn the login off?' : 'Require a login?',
     body: () => html`<p>${isOn ? 'Every client that reaches a node can then read and change all keys.'
-      : 'Every client without a login is then rejected, also this console. Make sure that you can log in as root.'}</p>
+      : 'Every client without a login is then rejected, also this console. You then log in as root.'}</p>
       <label><span>Type <code>${word}</code> to confirm</span><input name="word" autocomplete="off" autocapitalize="off"></label>`,
     action: () => (isOn ? 'Turn off' : 'Require a login'),
     isDangerous: true,

@@ -1,13 +1,14 @@
 import { html, nothing } from 'lit';
-import { segment, send } from '../core/api.js';
+import { get, segment, send } from '../core/api.js';
 import { field } from '../core/bytes.js';
 import { fromTyped } from '../core/escapes.js';
-import { rangeOf } from '../core/session.js';
+import { ofKey, ofPrefix, rangeOf } from '../core/session.js';
 import { ask } from '../widgets/dialog.js';
 import { icon } from '../widgets/icons.js';
 import { name, rangeName } from '../widgets/names.js';
 import { empty } from '../widgets/states.js';
 import { table } from '../widgets/table.js';
+/** @import { Bytes } from '../core/bytes.js' */
 /** @import { PermissionJson } from '../core/session.js' */
 
 /** @typedef {{ name: string, permissions: PermissionJson[] }} Role */
@@ -52,9 +53,21 @@ function grant(role) {
       <label>Prefix or key <input name="keys" class="key" autocomplete="off" spellcheck="false"></label>`,
     action: () => 'Add',
     isComplete: ({ scope, keys }) => (scope === 'all') === !keys,
-    run: ({ access, scope, keys }) =>
-      send('PUT', `${pathOf(role)}/permissions`, { query: { access, [scope === 'key' ? 'key' : 'prefix']: fromTyped(keys) } }),
+    run: ({ access, scope, keys }) => add(role, access, scope === 'key' ? 'key' : 'prefix', fromTyped(keys)),
   });
+}
+
+/**
+ * The API replaces the permission that a role has for the same keys, so this asks for the sum of both.
+ * @param {Role} role @param {string} access @param {'key' | 'prefix'} scope @param {Bytes} keys
+ */
+async function add(role, access, scope, keys) {
+  const wanted = scope === 'key' ? ofKey(keys) : ofPrefix(keys);
+  /** @type {Role} */
+  const { permissions } = await get(pathOf(role));
+  const hasOther = permissions.filter((permission) => permission.access !== access).map(rangeOf)
+    .some(({ start, end }) => start === wanted.start && end === wanted.end);
+  await send('PUT', `${pathOf(role)}/permissions`, { query: { access: hasOther ? 'readwrite' : access, [scope]: keys } });
 }
 
 /** @param {Role} role @param {PermissionJson} permission */

@@ -12,14 +12,23 @@ import { table } from '../widgets/table.js';
 /** @param {User} user */
 const pathOf = (user) => `auth/users/${segment(user.name)}`;
 
+const passwordFields = () => html`<label>Password <input name="password" type="password" required autocomplete="new-password"></label>
+  <label>Once more <input name="repeated" type="password" required autocomplete="new-password"></label>`;
+
+/** @param {Record<string, string>} fields */
+function passwordOf({ password, repeated }) {
+  if (password !== repeated) throw new Error('The two passwords differ. Enter both again.');
+  return password;
+}
+
 export function addUser() {
   return ask({
     title: 'New user',
-    body: () => html`<label>Name <input name="name" required autocomplete="off" autocapitalize="off"></label>
-      <label>Password <input name="password" type="password" autocomplete="new-password"></label>
-      <p class="muted">Without a password, the user logs in with a client certificate.</p>`,
+    body: ({ passwordless }) => html`<label>Name <input name="name" required autocomplete="off" autocapitalize="off"></label>
+      ${passwordless ? nothing : passwordFields()}
+      <label class="check"><input type="checkbox" name="passwordless"> No password: only a client certificate or an external token</label>`,
     action: () => 'Create',
-    run: (fields) => send('POST', 'auth/users', { json: { name: fields.name, password: fields.password || undefined } }),
+    run: (fields) => send('POST', 'auth/users', { json: { name: fields.name, password: fields.passwordless ? undefined : passwordOf(fields) } }),
   });
 }
 
@@ -27,12 +36,9 @@ export function addUser() {
 function setPassword(user) {
   return ask({
     title: html`New password for ${name(user.name)}`,
-    body: () => html`<label>Password <input name="password" type="password" required autocomplete="new-password"></label>
-      <label>Once more <input name="repeated" type="password" required autocomplete="new-password"></label>
-      <p class="muted">This ends all logins with the old password.</p>`,
+    body: () => html`${passwordFields()}<p class="muted">This ends all logins with the old password.</p>`,
     action: () => 'Set password',
-    isComplete: ({ password, repeated }) => password === repeated,
-    run: ({ password }) => send('PUT', `${pathOf(user)}/password`, { json: { password } }),
+    run: (fields) => send('PUT', `${pathOf(user)}/password`, { json: { password: passwordOf(fields) } }),
   });
 }
 

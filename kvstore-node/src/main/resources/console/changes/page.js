@@ -4,7 +4,7 @@ import { fromTyped, typed } from '../core/escapes.js';
 import { pointOf, time } from '../core/format.js';
 import { go, link } from '../core/route.js';
 import { may, mayWriteSomething, ofPrefix, prefixes } from '../core/session.js';
-import { Page, submitted } from '../widgets/element.js';
+import { Page, fieldsOf, submitted } from '../widgets/element.js';
 import { keyName } from '../widgets/names.js';
 import { empty } from '../widgets/states.js';
 import { tabs } from '../widgets/table.js';
@@ -12,18 +12,39 @@ import './feed.js';
 import './reach.js';
 import './revert.js';
 
+/** @param {Record<string, string>} fields */
+const paramsOf = ({ prefix, to, only_deleted }) =>
+  ({ prefix: fromTyped(prefix), to: to ? fromTyped(to.trim()) : undefined, only_deleted: only_deleted || undefined });
+
 /** Parameters: `prefix`; the `view`, which is `deleted` or `revert`; for a revert, the point `to` and `only_deleted`, or the revision to `undo`. */
 class ChangesPage extends Page {
   /** Counts submissions, so that the same preview can be made again. */
   #attempt = 0;
 
+  /** @type {Record<string, string> | undefined} the fields of the form, if the user has changed them since the URL changed */
+  #entered;
+
+  /** @param {Map<string, any>} changed */
+  willUpdate(changed) {
+    if (changed.has('params') && link('', changed.get('params')) !== link('', this.params)) this.#entered = undefined;
+  }
+
+  /** @param {{ currentTarget: HTMLFormElement }} event */
+  #onInput({ currentTarget }) {
+    this.#entered = fieldsOf(currentTarget);
+    this.requestUpdate();
+  }
+
   render() {
     const { view = 'all', prefix = prefixes('read')[0] ?? '', to, undo, only_deleted } = this.params;
+    const ofUrl = { prefix: typed(prefix), to: typed(to ?? ''), only_deleted: only_deleted ? 'true' : '' };
+    const form = this.#entered ?? ofUrl;
+    const isWithdrawn = view === 'revert' && Boolean(to || undo) && link('', paramsOf(form)) !== link('', paramsOf(ofUrl));
     /** @type {[string, string][]} */
     const views = [['all', 'All changes'], ['deleted', 'Deleted keys'], ['revert', mayWriteSomething() ? 'Revert' : 'Compare']];
     /** @param {Record<string, string>} fields */
     const show = (fields) => {
-      go('changes', { view, prefix: fromTyped(fields.prefix), to: fields.to && fromTyped(fields.to.trim()), only_deleted: fields.only_deleted });
+      go('changes', { view, ...paramsOf(fields) });
       this.#attempt++;
       this.requestUpdate();
     };
@@ -31,13 +52,14 @@ class ChangesPage extends Page {
       <header class="title"><h1>Changes</h1></header>
       <section class="card fills">
         ${tabs(view, views.map(([id, title]) => [id, title, link('changes', { view: id, prefix })]))}
-        <form class="filters" @submit=${submitted(show)}>
-          <label>Prefix <input type="search" name="prefix" class="key" placeholder="all keys" spellcheck="false" .value=${typed(prefix)}></label>
-          ${view === 'revert' ? html`<label>Back to <input name="to" required spellcheck="false" placeholder="-5m, a revision, or a time" .value=${typed(to ?? '')}></label>
-            <label class="check"><input type="checkbox" name="only_deleted" value="true" .checked=${Boolean(only_deleted)}> Only deleted keys</label>` : nothing}
+        <form class="filters" @submit=${submitted(show)} @input=${this.#onInput}>
+          <label>Prefix <input type="search" name="prefix" class="key" placeholder="all keys" spellcheck="false" .value=${form.prefix}></label>
+          ${view === 'revert' ? html`<label>Back to <input name="to" required spellcheck="false" placeholder="-5m, a revision, or a time" .value=${form.to}></label>
+            <label class="check"><input type="checkbox" name="only_deleted" value="true" .checked=${Boolean(form.only_deleted)}> Only deleted keys</label>` : nothing}
           <button>${view === 'revert' ? 'Preview' : 'Show'}</button>
         </form>
-        ${keyed(link('', { view, prefix, to, undo, only_deleted, attempt: this.#attempt }), this.#content(view, prefix, to))}
+        ${isWithdrawn ? empty('The form has changed', 'Choose Preview to see what a revert would do with it.')
+          : keyed(link('', { view, prefix, to, undo, only_deleted, attempt: this.#attempt }), this.#content(view, prefix, to))}
       </section>`;
   }
 

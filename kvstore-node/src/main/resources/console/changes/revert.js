@@ -1,7 +1,7 @@
 import { html, nothing } from 'lit';
 import { get, hasCode, send } from '../core/api.js';
 import { field } from '../core/bytes.js';
-import { ago, count, plural, time } from '../core/format.js';
+import { ago, count, plural, sentence, time } from '../core/format.js';
 import { link } from '../core/route.js';
 import { may, ofPrefix } from '../core/session.js';
 import { entryOf } from '../core/store.js';
@@ -30,6 +30,15 @@ const STEPS = {
 
 /** @typedef {{ key: Bytes, step: keyof typeof STEPS, before?: Entry, after?: Entry, isOpen?: boolean, author?: Author }} Difference */
 
+/**
+ * @typedef {object} Result
+ * @property {number} reverted
+ * @property {number} leftCount the keys that were skipped for a lease, written again later, or too large
+ * @property {Bytes[]} left the first of them
+ * @property {string} [cursor]
+ * @property {boolean} isDone
+ */
+
 /** Compares a prefix with an earlier point, and writes the old values again. */
 class Revert extends Element {
   static properties = { path: {}, point: {}, undo: {}, onlyDeleted: { type: Boolean } };
@@ -48,7 +57,7 @@ class Revert extends Element {
   #when = '';
   /** @type {Author | undefined} who made the revision to undo */
   #author;
-  /** @type {{ reverted: number, leftCount: number, left: Bytes[], cursor?: string, isDone: boolean } | undefined} */
+  /** @type {Result | undefined} */
   #result;
   /** @type {unknown} */
   #error;
@@ -131,6 +140,10 @@ class Revert extends Element {
     ].filter(Boolean).join(', ');
   }
 
+  get #progress() {
+    return `The revert is not complete: ${count(this.#result?.reverted ?? 0)} of ${plural(this.#writes, 'key')} so far.`;
+  }
+
   #confirm() {
     return ask({
       title: `Revert ${plural(this.#writes, 'key')}?`,
@@ -141,19 +154,24 @@ class Revert extends Element {
           : notice('warning', html`<strong>This revert is not atomic.</strong> It takes several transactions, so clients can see a part of it.`)}`,
       action: () => (this.#result ? 'Continue' : 'Revert'),
       isDangerous: this.#counts.delete > 0,
-      run: () => this.#apply(),
+      run: () => this.#apply().catch((error) => {
+        // The dialog may be all that is left to say so, for example at the end of a login.
+        if (this.#result?.reverted) error.message = `${this.#progress} ${sentence(error.message)}`;
+        throw error;
+      }),
     });
   }
 
   /** Each request is safe to repeat, so after an error this continues where it was. */
   async #apply() {
-    const result = (this.#result ??= { reverted: 0, leftCount: 0, left: [], isDone: false });
+    const leased = this.#shown.filter(({ step }) => step === 'skip').map(({ key }) => key); // the node only counts these
+    const result = (this.#result ??= { reverted: 0, leftCount: 0, left: leased, isDone: false });
     while (!result.isDone) {
       const query = result.cursor ? { cursor: result.cursor } : { ...this.#scope, plan_revision: this.#plan?.plan_revision, to: this.undo ? undefined : this.#plan?.to };
-      /** @type {{ reverted: number, left: object[], cursor?: string }} */
+      /** @type {{ reverted: number, skipped: number, left: object[], cursor?: string }} */
       const answer = await send('POST', 'revert', { query });
       result.reverted += answer.reverted;
-      result.leftCount += answer.left.length;
+      result.leftCount += answer.left.length + answer.skipped;
       result.left = [...result.left, ...answer.left.map((json) => field(json, 'key') ?? '')].slice(0, MAX_SHOWN);
       result.cursor = answer.cursor;
       result.isDone = !answer.cursor;
@@ -175,7 +193,7 @@ class Revert extends Element {
     if (this.#plan && total === 0) return empty('Nothing to revert', this.onlyDeleted ? 'No deleted key is still missing.' : `These keys are as they were in revision ${this.#plan.to}.`);
     const mayApply = this.#plan && this.#writes > 0 && may('write', ofPrefix(this.path));
     return html`
-      ${this.#result ? notice('warning', `The revert is not complete: ${count(this.#result.reverted)} of ${plural(this.#writes, 'key')} so far.`) : nothing}
+      ${this.#result ? notice('warning', this.#progress) : nothing}
       <div class="toolbar plan">
         <span role="status">${this.#plan ? html`${this.undo ? 'Undoing' : 'Going back to'} <strong>revision ${this.undo ?? this.#plan.to}</strong>${madeBy(this.#author)} ${this.#when} ${this.#summary}.` : `Comparing… ${plural(total, 'difference')} so far`}</span>
         ${mayApply ? html`<button class="primary" @click=${this.#confirm}>Revert ${plural(this.#writes, 'key')}…</button>` : nothing}
@@ -203,12 +221,13 @@ class Revert extends Element {
     </details>`;
   }
 
-  /** @param {{ reverted: number, leftCount: number, left: Bytes[] }} result */
+  /** @param {Result} result */
   #outcome({ reverted, leftCount, left }) {
     return html`
-      ${leftCount ? notice('warning', html`<strong>Not reverted: ${plural(leftCount, 'key')},</strong> written again later
-        or too large. <ul>${left.map((key) => html`<li>${keyLink(key)}</li>`)}</ul>`) : nothing}
-      ${empty(`Reverted ${plural(reverted, 'key')}`, html`<a href=${link('keys', { prefix: this.path })}>See the keys</a>, or
+      ${leftCount ? notice('warning', html`<strong>Not reverted: ${plural(leftCount, 'key')},</strong> with a lease,
+        written again later, or too large. <ul>${left.map((key) => html`<li>${keyLink(key)}</li>`)}</ul>
+        ${leftCount > left.length ? `And ${count(leftCount - left.length)} more.` : nothing}`) : nothing}
+      ${empty(leftCount ? `Reverted only ${count(reverted)} of ${plural(reverted + leftCount, 'key')}` : `Reverted ${plural(reverted, 'key')}`, html`<a href=${link('keys', { prefix: this.path })}>See the keys</a>, or
         <a href=${link('changes', { view: 'revert', prefix: this.path, to: this.#plan?.plan_revision })}>go back to the state before this revert</a>.`)}`;
   }
 }

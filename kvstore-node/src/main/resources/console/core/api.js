@@ -31,6 +31,9 @@ export class Problem extends Error {
   }
 }
 
+/** @param {string} method */
+const noAnswer = (method) => new Problem('unreachable', 'The node does not answer.', 0, method !== 'GET');
+
 /** @param {unknown} error @param {string} code */
 export function hasCode(error, code) {
   return error instanceof Problem && error.code === code;
@@ -77,7 +80,7 @@ export async function open(method, path, { query = {}, json, body, headers, sign
   if (json) all.set('Content-Type', 'application/json');
   const init = { method, headers: all, body: json ? JSON.stringify(json) : body, signal };
   const response = await fetch(BASE + path + queryString(query), { ...init, cache: 'no-store' }).catch(() => {
-    throw new Problem('unreachable', 'The node does not answer.', 0, method !== 'GET');
+    throw noAnswer(method);
   });
   if (response.ok || response.status === 304) return response;
   const problem = await response.json().catch(() => ({}));
@@ -93,7 +96,9 @@ export async function open(method, path, { query = {}, json, body, headers, sign
 export async function send(method, path, options = {}) {
   const limit = AbortSignal.timeout(TIMEOUT_MILLIS);
   const signal = options.signal ? AbortSignal.any([options.signal, limit]) : limit;
-  const text = await (await open(method, path, { ...options, signal })).text();
+  const text = await (await open(method, path, { ...options, signal })).text().catch(() => {
+    throw noAnswer(method);
+  });
   return text ? JSON.parse(text) : undefined;
 }
 

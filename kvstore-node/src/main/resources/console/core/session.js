@@ -18,17 +18,37 @@ import { field, fromText, prefixEnd } from './bytes.js';
 /** @type {{ me?: Me, hasEnded: boolean, rejection?: string }} `me` is missing while a login is needed */
 export const session = { me: undefined, hasEnded: false };
 
+const losses = new EventTarget();
+
+/**
+ * Calls a listener when the login ends, the user changes, or the user loses a permission. The listener removes what was
+ * loaded before. @param {() => void} listener @param {AbortSignal} [signal]
+ */
+export const onLossOfAccess = (listener, signal) => losses.addEventListener('loss', listener, { signal });
+
+/** @param {Me | undefined} me */
+function become(me) {
+  const before = session.me;
+  const held = /** @type {const} */ (['read', 'write']).flatMap((access) => granted(access).map((range) => ({ access, range })));
+  session.me = me;
+  if (!before || JSON.stringify(before) === JSON.stringify(me)) return;
+  const keepsAll = me !== undefined && me.user === before.user
+    && (me.administrator || !before.administrator) && (me.cluster_administrator || !before.cluster_administrator)
+    && held.every(({ access, range }) => may(access, range));
+  if (!keepsAll) losses.dispatchEvent(new Event('loss'));
+}
+
 /** Asks the node who the user is. This also keeps the token alive. @param {AbortSignal} [signal] */
 export async function identify(signal) {
   const used = credentials.header();
   try {
-    session.me = await get('auth/me', {}, signal);
+    become(await get('auth/me', {}, signal));
     session.hasEnded = false;
   } catch (error) {
     if (!(error instanceof Problem) || (error.status !== 401 && error.code !== 'permission_denied')) throw error;
     if (credentials.header() !== used) return; // a login has overtaken this request
     session.hasEnded ||= Boolean(session.me?.auth_enabled);
-    session.me = undefined;
+    become(undefined);
     session.rejection = error.status === 401 || used ? undefined : error.message; // the certificate names no user
     credentials.clear();
   }

@@ -10,6 +10,7 @@ import { Page } from '../widgets/element.js';
 import { keyName } from '../widgets/names.js';
 import { empty, loaded } from '../widgets/states.js';
 import { tabs } from '../widgets/table.js';
+import { drafts } from './draft.js';
 import './editor.js';
 import './history.js';
 import { lockNotice } from './lease.js';
@@ -35,7 +36,7 @@ class Detail extends Page {
     const entry = this.#poll.value;
     const mayWrite = may('write', ofKey(key));
     // Only the API server can encode and validate a change of such an object.
-    const mayEdit = mayWrite && !(entry && isBinaryObject(entry.value));
+    const mayEdit = (mayWrite && !(entry && isBinaryObject(entry.value))) || drafts.get(key) !== undefined;
     const tab = this.params.tab === 'edit' && !mayEdit ? undefined : this.params.tab;
     return html`
       <a class="back" href=${link('keys', { ...this.params, key: undefined, tab: undefined })}>‹ All keys</a>

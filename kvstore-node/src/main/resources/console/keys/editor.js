@@ -1,41 +1,21 @@
 import { html, nothing } from 'lit';
-import { fromArray, fromText, toText } from '../core/bytes.js';
-import { fromTyped, pieces, typed } from '../core/escapes.js';
+import { fromArray, fromText } from '../core/bytes.js';
+import { pieces } from '../core/escapes.js';
 import { size } from '../core/format.js';
-import { session } from '../core/session.js';
+import { may, ofKey } from '../core/session.js';
 import { MAX_BYTES } from '../core/store.js';
-import { formatOf, hasCrlf, indented, isJson } from '../values/formats.js';
+import { formatOf, indented, isJson } from '../values/formats.js';
 import { highlighted } from '../values/highlight.js';
 import { isSecret, mask } from '../values/mask.js';
 import { Element } from '../widgets/element.js';
 import { failure, notice } from '../widgets/states.js';
+import { draftOf, drafts, valueOf } from './draft.js';
 import { save } from './save.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Entry } from '../core/store.js' */
 
-/**
- * @typedef {object} Draft
- * @property {Entry | null} base the version that the user began with
- * @property {string} text
- * @property {boolean} isCrlf each line of the text is saved with CRLF
- * @property {boolean} hasEscapes a text field would change carriage returns and invalid UTF-8, so these are `\xNN`
- */
-
 /** The colors are made again at each key. */
 const MAX_COLORED_CHARACTERS = 16 * 1024;
-
-/** @type {Map<string, Draft>} edits that are not saved, by user and key; they outlast a visit to another page, and a login */
-const drafts = new Map();
-
-addEventListener('beforeunload', (event) => drafts.size > 0 && event.preventDefault());
-
-/** @param {Entry | null} base @returns {Draft} */
-function draftOf(base) {
-  const isCrlf = hasCrlf(base?.value ?? '');
-  const value = (isCrlf ? base?.value.replaceAll('\r', '') : base?.value) ?? '';
-  const hasEscapes = pieces(value, true).some(({ isEscape }) => isEscape);
-  return { base, isCrlf, hasEscapes, text: hasEscapes ? typed(value, true) : (toText(value) ?? '') };
-}
 
 /** Edits the value of a key. Sends `done` when it was saved or discarded. */
 class Editor extends Element {
@@ -44,6 +24,7 @@ class Editor extends Element {
   #draft = draftOf(null);
   /** What the text field begins with. Setting it again at each key would be slow for a large value. */
   #firstText = '';
+  #hasInvisible = false;
 
   constructor() {
     super();
@@ -56,15 +37,22 @@ class Editor extends Element {
     this.error = undefined;
   }
 
-  get #id() {
-    return JSON.stringify([session.me?.user, this.key]);
-  }
-
   connectedCallback() {
     super.connectedCallback();
-    this.#draft = drafts.get(this.#id) ?? draftOf(this.entry);
+    this.#draft = drafts.get(this.key) ?? draftOf(this.entry);
     this.#firstText = this.#draft.text;
-    this.isRevealed = !this.entry || !isSecret(this.key, this.entry.value);
+    this.#hasInvisible = pieces(fromText(this.#firstText), true).some(({ isEscape }) => isEscape);
+    this.isRevealed = !this.#hasSecret;
+  }
+
+  get #hasSecret() {
+    const { base, text } = this.#draft;
+    return [base?.value, fromText(text)].some((value) => value && isSecret(this.key, value));
+  }
+
+  /** A draft stays when its user loses a permission. */
+  get #maySave() {
+    return may('write', ofKey(this.key)) && (!this.#draft.base || may('read', ofKey(this.key)));
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -78,11 +66,13 @@ class Editor extends Element {
 
   render() {
     if (!this.isRevealed) return mask(() => (this.isRevealed = true));
-    const { base, hasEscapes } = this.#draft;
-    const isOutdated = base?.mod_revision !== this.entry?.mod_revision;
+    const { base, isBinary } = this.#draft;
+    const isOutdated = this.#maySave && base?.mod_revision !== this.entry?.mod_revision;
     return html`
       ${isOutdated ? notice('warning', 'This key has changed since you began. You will see both changes before you save.') : nothing}
-      ${hasEscapes ? notice('info', html`This value has bytes that are not visible text. Each is written as <code>\\xNN</code>.`) : nothing}
+      ${this.#maySave ? nothing : notice('warning', 'None of your roles may change this key, so you cannot save this edit. It stays until you discard it.')}
+      ${isBinary ? notice('info', html`This value is binary, so <code>\\xNN</code> stands for one byte. Write a backslash as <code>\\x5c</code>.`) : nothing}
+      ${this.#hasInvisible ? notice('info', 'This text has invisible characters. The review shows them in the lines that you change.') : nothing}
       <div class="editing">
         ${this.#colors()}
         <textarea class="code" aria-label="Value" dir="ltr" spellcheck="false" .value=${this.#firstText}
@@ -91,12 +81,12 @@ class Editor extends Element {
       ${failure(this.error)}
       <div class="toolbar">
         <div class="buttons">
-          <button class="primary" title="Ctrl+Enter" @click=${this.#review}>Review and save…</button>
+          <button class="primary" title="Ctrl+Enter" ?disabled=${!this.#maySave} @click=${this.#review}>Review and save…</button>
           <button @click=${this.#finish}>Discard</button>
         </div>
         <div class="buttons">
           ${/^\s*[[{]/.test(this.#firstText) ? html`<button class="plain" @click=${this.#indent}>Indent JSON</button>` : nothing}
-          <button class="plain" @click=${() => this.querySelector('input')?.click()}>Use a file…</button>
+          <button class="plain" ?disabled=${!this.#maySave} @click=${() => this.querySelector('input')?.click()}>Use a file…</button>
         </div>
         <input type="file" hidden @change=${this.#upload}>
       </div>`;
@@ -119,7 +109,7 @@ class Editor extends Element {
   /** @param {{ target: HTMLTextAreaElement }} event */
   #onInput({ target }) {
     this.#draft.text = target.value;
-    drafts.set(this.#id, this.#draft);
+    drafts.set(this.key, this.#draft);
     this.requestUpdate();
   }
 
@@ -139,10 +129,10 @@ class Editor extends Element {
   }
 
   #review() {
-    const { base, text, hasEscapes, isCrlf } = this.#draft;
-    const value = hasEscapes ? fromTyped(text) : fromText(isCrlf ? text.replaceAll('\n', '\r\n') : text);
+    const { base } = this.#draft;
+    const value = valueOf(this.#draft);
     const breaksJson = base !== null && isJson(base.value) && !isJson(value);
-    return this.#fits(value.length) && this.#save(value, breaksJson ? 'The value was JSON, and no longer is.' : undefined);
+    return this.#maySave && this.#fits(value.length) && this.#save(value, breaksJson ? 'The value was JSON, and no longer is.' : undefined);
   }
 
   /** @param {{ target: HTMLInputElement }} event */
@@ -161,11 +151,11 @@ class Editor extends Element {
 
   /** @param {Bytes} value @param {string} [warning] */
   async #save(value, warning) {
-    if (await save(this.key, this.#draft.base, value, { isRevealed: true, warning })) this.#finish();
+    if (await save(this.key, this.#draft.base, value, { isRevealed: this.#hasSecret, warning })) this.#finish();
   }
 
   #finish() {
-    drafts.delete(this.#id);
+    drafts.delete(this.key);
     this.dispatchEvent(new Event('done'));
   }
 }

@@ -11,16 +11,26 @@ import { toast } from '../widgets/toast.js';
 
 /** Executes all parts of a revert. @param {import('../core/api.js').Query} query */
 async function revert(query) {
-  const { left, cursor } = await send('POST', 'revert', { query });
-  if (left.length) throw new Error('Nothing was written: the key has changed since this preview, or is too large.');
+  const { left, skipped, cursor } = await send('POST', 'revert', { query });
+  if (left.length || skipped) throw new Error('Nothing was written: the key has changed since this preview, or is too large.');
   if (cursor) await revert({ cursor });
 }
 
-/** Offers to give a key the state that it had in a revision. @param {Bytes} key @param {number} to @param {boolean} [losesWrites] */
-export async function restore(key, to, losesWrites = false) {
+/** Whether a key was written between a revision and the preview. @param {Bytes} key @param {number} undone @param {string} previewed */
+async function isSuperseded(key, undone, previewed) {
+  const { items: [item] } = await get('diff', { key, undo: undone, to: previewed });
+  return !item || item.action === 'keep';
+}
+
+/**
+ * Offers to give a key the state that it had in a revision.
+ * @param {Bytes} key @param {number} to @param {boolean} [isUndo] whether the user means to lose only the next revision
+ */
+export async function restore(key, to, isUndo = false) {
   try {
     const { items: [item], revision } = await get('diff', { key, from: to });
     if (!item) return toast(html`${keyName(key)} is already as it was then.`);
+    const losesWrites = isUndo && await isSuperseded(key, to + 1, revision);
     const isLeased = item.action === 'skip';
     const verb = item.action === 'delete' ? 'Delete' : 'Restore';
     await ask({
@@ -45,7 +55,4 @@ export async function restore(key, to, losesWrites = false) {
 }
 
 /** Offers to undo what a revision did to a key. @param {Bytes} key @param {number} revision */
-export async function undo(key, revision) {
-  const { items: [item] } = await get('diff', { key, undo: revision });
-  await restore(key, revision - 1, item?.action === 'keep' || !item);
-}
+export const undo = (key, revision) => restore(key, revision - 1, true);

@@ -1,9 +1,10 @@
 import { html, nothing } from 'lit';
 import { get } from '../core/api.js';
-import { field } from '../core/bytes.js';
+import { field, fromText } from '../core/bytes.js';
 import { consistency } from '../core/cluster.js';
 import { count, plural } from '../core/format.js';
 import { link } from '../core/route.js';
+import { read } from '../core/store.js';
 import { isSecret } from '../values/mask.js';
 import { Page } from '../widgets/element.js';
 import { keyName } from '../widgets/names.js';
@@ -12,9 +13,28 @@ import { empty, failure } from '../widgets/states.js';
 
 const RESULTS_PER_STEP = 100;
 
+/** What an excerpt has instead of bytes that are not UTF-8. */
+const REPLACEMENT = fromText('\ufffd');
+
+/** @typedef {{ key: Bytes, place?: unknown }} Result `place` is for a match in the value */
+
+/**
+ * Only the whole value tells whether its excerpt may be shown. A step of the search covers at most some MiB, and so do these reads.
+ * @param {{ size: number }} match @param {number} revision @param {AbortSignal} signal @returns {Promise<Result>}
+ */
+async function resultOf(match, revision, signal) {
+  const key = field(match, 'key') ?? '';
+  const excerpt = field(match, 'excerpt');
+  if (excerpt === undefined) return { key };
+  const isWhole = excerpt.length === match.size && !excerpt.includes(REPLACEMENT);
+  const value = isWhole ? excerpt : (await read(key, { revision, signal }).catch(() => null))?.value;
+  if (value === undefined) return { key, place: 'in the value' };
+  return { key, place: isSecret(key, value) ? 'in a secret' : keyName(excerpt.replace(/[ \t\r\n]+/g, ' ')) };
+}
+
 /** The keys that match the parameter `q`. The node scans in bounded steps, and this asks for one after the other. */
 class Search extends Page {
-  /** @type {{ key: Bytes, excerpt?: Bytes }[]} */
+  /** @type {Result[]} */
   #results = [];
   #examined = 0;
   #isSearching = false;
@@ -43,9 +63,9 @@ class Search extends Page {
       do {
         this.requestUpdate();
         const query = { q, prefix, in: where, ignore_case: true, limit: RESULTS_PER_STEP, cursor: this.#cursor, consistency: consistency() };
-        /** @type {{ examined: number, items: object[], cursor?: string }} */
+        /** @type {{ revision: string, examined: number, items: { size: number }[], cursor?: string }} */
         const page = await get('search', query, this.#left.signal);
-        this.#results.push(...page.items.map((item) => ({ key: field(item, 'key') ?? '', excerpt: field(item, 'excerpt') })));
+        this.#results.push(...await Promise.all(page.items.map((match) => resultOf(match, Number(page.revision), this.#left.signal))));
         this.#examined += Number(page.examined);
         this.#cursor = page.cursor;
       } while (this.#cursor && this.#results.length < wanted);
@@ -60,8 +80,8 @@ class Search extends Page {
     const isComplete = !this.#isSearching && !this.#cursor && !this.#error;
     const hint = this.params.in ? 'No key or value contains this text.' : 'No key contains this text. You can search in the values too.';
     return html`<div class="viewport results">
-        ${this.#results.map(({ key, excerpt }) => html`<a href=${link('keys', { ...this.params, key, tab: undefined })} aria-current=${key === this.params.key}>
-          ${keyName(key)} ${excerpt ? html`<span class="muted cut">${isSecret(key) ? 'in a secret' : keyName(excerpt.replace(/[ \t\r\n]+/g, ' '))}</span>` : nothing}
+        ${this.#results.map(({ key, place }) => html`<a href=${link('keys', { ...this.params, key, tab: undefined })} aria-current=${key === this.params.key}>
+          ${keyName(key)} ${place ? html`<span class="muted cut">${place}</span>` : nothing}
         </a>`)}
         ${isComplete && this.#results.length === 0 ? empty('Nothing found', hint) : failure(this.#error)}
       </div>

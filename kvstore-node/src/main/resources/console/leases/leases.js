@@ -4,9 +4,9 @@ import { field } from '../core/bytes.js';
 import { count, plural } from '../core/format.js';
 import { link } from '../core/route.js';
 import { may, ofKey, session } from '../core/session.js';
-import { ask } from '../widgets/dialog.js';
+import { STAY, ask } from '../widgets/dialog.js';
 import { keyLink } from '../widgets/names.js';
-import { empty } from '../widgets/states.js';
+import { empty, notice } from '../widgets/states.js';
 import { pageOf, pager, table } from '../widgets/table.js';
 import { countdown } from './countdown.js';
 /** @import { Bytes } from '../core/bytes.js' */
@@ -45,15 +45,24 @@ function keyList({ keys, keyCount }, limit) {
     ${keyCount > shown.length ? html`<span class="muted">and ${count(keyCount - shown.length)} more</span>` : nothing}`;
 }
 
-/** @param {Lease} lease */
+/** A revocation has no condition, so this reads the keys once more before it. @param {Lease} lease */
 function revoke(lease) {
+  let shown = lease;
   return ask({
     title: html`Revoke the lease <span class="key">${lease.id}</span>?`,
-    body: () => html`<p>This deletes its ${plural(lease.keyCount, 'key')}, and releases its locks. Its client may still be at work.</p>
-      ${lease.keyCount ? html`<div>${keyList(lease, 10)}</div>` : nothing}`,
-    action: () => 'Revoke',
+    body: () => html`${shown === lease ? nothing : notice('warning', 'The lease was not revoked, because it got other keys in the meantime.')}
+      <p>This deletes its ${plural(shown.keyCount, 'key')}, and releases its locks. Its client may still be at work.</p>
+      ${shown.keyCount ? html`<div>${keyList(shown, 10)}</div>` : nothing}`,
+    action: () => (shown === lease ? 'Revoke' : 'Revoke with all its keys'),
     isDangerous: true,
-    run: () => send('DELETE', `leases/${lease.id}`),
+    run: async () => {
+      const [current] = shown === lease ? await loadLease(lease.id) : [];
+      const seen = new Set(lease.keys);
+      const unlisted = lease.keyCount - seen.size;
+      if (!current || current.keys.filter((key) => !seen.has(key)).length <= unlisted) return send('DELETE', `leases/${lease.id}`);
+      shown = current;
+      return STAY;
+    },
   });
 }
 

@@ -1,8 +1,9 @@
 import { html, nothing } from 'lit';
 import { get, segment } from '../core/api.js';
 import { field } from '../core/bytes.js';
-import { count } from '../core/format.js';
+import { count, plural } from '../core/format.js';
 import { link } from '../core/route.js';
+import { isSecret } from '../values/mask.js';
 import { keyName, name } from '../widgets/names.js';
 import { empty } from '../widgets/states.js';
 import { pageOf, pager, table } from '../widgets/table.js';
@@ -28,20 +29,28 @@ export async function loadLocks(params, signal) {
     const json = await get(`locks/${segment(each)}/queue`, { limit: MAX_CONTENDERS }, signal);
     return { ...json, name: each, at: performance.now() };
   }));
-  return { total: names.length, more, locks };
+  return { total: names.length, unnamed: all.length - names.length, more, locks };
 }
 
-/** @param {{ total: number, more: boolean, locks: Lock[] }} loaded @param {Params} params */
-export function lockTable({ total, more, locks }, params) {
-  if (total === 0) return empty('No locks are held', html`Locks and elections appear here with their owners and waiters. Try <code>paxoskv lock</code>.`);
+/** The value of a contender names its client. @param {Contender} contender */
+function who(contender) {
+  const key = field(contender, 'key') ?? '';
+  const value = field(contender, 'value');
+  return html`<a href=${link('keys', { key })}>${keyName(value && !isSecret(key, value) ? value : key)}</a>`;
+}
+
+/** @param {{ total: number, unnamed: number, more: boolean, locks: Lock[] }} loaded @param {Params} params */
+export function lockTable({ total, unnamed, more, locks }, params) {
+  const omitted = unnamed ? html`<p class="muted">Not listed: ${plural(unnamed, 'lock')} whose name a browser cannot send. The page Keys shows all keys.</p>` : nothing;
+  if (total === 0) return unnamed ? omitted : empty('No locks are held', html`Locks and elections appear here with their owners and waiters. Try <code>paxoskv lock</code>.`);
   const rows = locks.flatMap((lock) => lock.queue.map((contender, place) => ({ lock, contender, place })));
   return html`${table(rows, [
     ['Lock', ({ lock, place }) => (place ? nothing : html`<strong>${name(lock.name)}</strong>
       ${lock.count > 1 ? html`<span class="muted">${count(lock.count - 1)} waiting</span>` : nothing}`)],
     ['Place', ({ place }) => (place ? html`<span class="badge">waiter ${place}</span>` : html`<span class="badge accent">owner</span>`)],
-    ['Who', ({ contender }) => html`<a href=${link('keys', { key: field(contender, 'key') })}>${keyName(field(contender, 'value') || field(contender, 'key') || '')}</a>`, 'wide'],
+    ['Who', ({ contender }) => who(contender), 'wide'],
     ['Lease', ({ contender: { lease } }) => (lease ? html`<a class="key" href=${link('leases', { id: lease })}>${lease}</a>` : 'none')],
     ['Time left', ({ lock, contender }) => (contender.remaining ? countdown(contender, lock.at) : '–')],
     ['Since revision', ({ contender }) => contender.revision, 'number'],
-  ])}${pager('leases', params, 'locks', total)}${more ? html`<p class="muted">Only the first ${count(MAX_LOCKS)} locks are listed.</p>` : nothing}`;
+  ])}${pager('leases', params, 'locks', total)}${omitted}${more ? html`<p class="muted">Only the first ${count(MAX_LOCKS)} locks are listed.</p>` : nothing}`;
 }

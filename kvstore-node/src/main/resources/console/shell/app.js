@@ -1,10 +1,11 @@
 // The frame around all pages: navigation, the login, and the health of the cluster.
 import { html, nothing } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
 import { credentials, hasCode } from '../core/api.js';
 import { cluster, isFull, loadStatus } from '../core/cluster.js';
 import { Poll } from '../core/poll.js';
 import { currentRoute, link } from '../core/route.js';
-import { identify, logOut, session } from '../core/session.js';
+import { identify, logOut, onLossOfAccess, session } from '../core/session.js';
 import { Element } from '../widgets/element.js';
 import { icon } from '../widgets/icons.js';
 import { name } from '../widgets/names.js';
@@ -41,10 +42,17 @@ class App extends Element {
     return true;
   }, 1500, true);
 
+  /** After each loss of access, the page starts again without what it has loaded. */
+  #losses = 0;
+
   constructor() {
     super();
     addEventListener('hashchange', () => this.requestUpdate());
     addEventListener('keydown', (event) => this.#onKey(event));
+    onLossOfAccess(() => {
+      this.#losses++;
+      cluster.status = undefined;
+    });
   }
 
   /** A slash moves to the search field of the page. @param {KeyboardEvent} event */
@@ -76,7 +84,7 @@ class App extends Element {
       </aside>
       <main tabindex="-1" class=${this.#poll.error ? 'outdated' : ''}>
         ${this.#banner(route.page)}
-        ${page?.view(route.params) ?? empty('There is no such page', 'Choose one from the navigation.')}
+        ${page ? keyed(this.#losses, page.view(route.params)) : empty('There is no such page', 'Choose one from the navigation.')}
       </main>`;
   }
 

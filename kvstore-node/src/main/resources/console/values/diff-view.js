@@ -7,7 +7,7 @@ import { failure, loading } from '../widgets/states.js';
 import { Decoded, isBinaryObject } from './decoded.js';
 import { formatOf, hexDump, readable } from './formats.js';
 import { lineDiff } from './line-diff.js';
-import { isSecret, isSecretYaml, mask } from './mask.js';
+import { isSecret, mask } from './mask.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Item } from './decoded.js' */
 /** @import { Line } from './line-diff.js' */
@@ -85,9 +85,9 @@ class DiffView extends Element {
     const { items, error } = this.#decoded;
     if (!items) return loading();
     const withholds = items.some((item) => item.hidden);
-    const isHidden = !this.isRevealed && (this.#isYaml
-      ? items.some((item) => isSecretYaml(this.key, item))
-      : withholds || isSecret(this.key, this.old) || isSecret(this.key, this.new));
+    const values = [this.old, this.new].filter((value) => value !== undefined);
+    const isHidden = !this.isRevealed
+      && ((withholds && !this.#isYaml) || values.some((value, i) => isSecret(this.key, value, this.#isYaml ? items[i] : undefined)));
     return html`${failure(error)} ${isHidden || withholds ? mask(() => (this.isRevealed = true)) : nothing}
       ${isHidden ? nothing : this.#lines()}`;
   }

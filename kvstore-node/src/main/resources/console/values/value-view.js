@@ -9,7 +9,7 @@ import { toast } from '../widgets/toast.js';
 import { Decoded } from './decoded.js';
 import { formatOf, hasCrlf, hexDump, readable } from './formats.js';
 import { highlighted } from './highlight.js';
-import { isSecret, isSecretYaml, mask } from './mask.js';
+import { isSecret, mask } from './mask.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Item } from './decoded.js' */
 
@@ -51,7 +51,7 @@ class ValueView extends Element {
     if (this.value === '') return empty('The value is empty');
     if (!this.#decoded.items) return loading();
     const [item = {}] = this.#decoded.items;
-    const isHidden = !this.isRevealed && (item.yaml ? isSecretYaml(this.key, item) : isSecret(this.key, this.value));
+    const isHidden = !this.isRevealed && isSecret(this.key, this.value, item);
     return html`${title(item)} ${failure(this.#decoded.error)}
       ${isHidden || item.hidden ? mask(() => (this.isRevealed = true)) : nothing}
       ${isHidden ? nothing : this.#content(item)}`;

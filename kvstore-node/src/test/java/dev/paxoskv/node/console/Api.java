@@ -11,10 +11,20 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Another client of the cluster, beside the browser. Keys are percent-encoded. */
-record Api(Member node) {
+record Api(Member node, @Nullable String token) {
     private static final int KEYS_PER_TRANSACTION = 125;
+
+    Api(Member node) {
+        this(node, null);
+    }
+
+    Api loggedIn(String user, String password) {
+        String login = JsonObject.of("user", user, "password", password).encode();
+        return new Api(node, new JsonObject(send("POST", "auth/login", login)).getString("token"));
+    }
 
     void put(String key, String value) {
         put(key, value.getBytes(UTF_8));
@@ -51,6 +61,9 @@ record Api(Member node) {
                 .request("/api/v1/" + target)
                 .header("Content-Type", "application/json")
                 .method(method, BodyPublishers.ofByteArray(body));
+        if (token != null) {
+            request.header("Authorization", "Bearer " + token);
+        }
         HttpResponse<byte[]> response = node.http().send(request, BodyHandlers.ofByteArray());
         assertThat(response.statusCode())
                 .as(() -> response + ": " + new String(response.body(), UTF_8))

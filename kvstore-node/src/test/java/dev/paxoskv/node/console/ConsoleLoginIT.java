@@ -115,6 +115,7 @@ class ConsoleLoginIT extends ConsoleTestBase {
         browser.click("button", "New user");
         browser.type("dialog input[name=name]", "aaron");
         browser.type("dialog input[name=password]", "builder");
+        browser.type("dialog input[name=repeated]", "builder");
         confirm("Create");
         browser.awaitText("#users tbody tr:first-child", "aaron");
         browser.click("#users button", "Grant a role");
@@ -156,6 +157,63 @@ class ConsoleLoginIT extends ConsoleTestBase {
         browser.click("button", "Review and save");
         confirm("Create");
         browser.awaitText("kv-value", "not lost");
+    }
+
+    /** Creates a user whose role may write the folder of that name, and returns the client of root. */
+    private Api createOwner(String name) {
+        Api root = api.loggedIn("root", "secret");
+        root.put(name + "/key", "classified");
+        root.send("POST", "auth/users", JsonObject.of("name", name, "password", name).encode());
+        root.send("POST", "auth/roles", JsonObject.of("name", name).encode());
+        root.send("PUT", "auth/roles/" + name + "/permissions?access=readwrite&prefix=" + name + "/", "");
+        root.send("PUT", "auth/users/" + name + "/roles/" + name, "");
+        return root;
+    }
+
+    @Test
+    void closesADialogWhenTheLoginEnds() {
+        Api root = createOwner("yara");
+        open("keys?key=yara/key");
+        logIn("yara", "yara");
+        browser.click(".detail button", "Delete");
+        browser.awaitText("dialog", "classified");
+
+        root.send("PUT", "auth/users/yara/password", "{\"password\":\"changed\"}");
+
+        browser.awaitText(".notice", "Your login has ended");
+        browser.awaitNone("dialog");
+        assertThat(browser.text("body")).doesNotContain("classified");
+    }
+
+    @Test
+    void removesValuesButKeepsTheEditOfAUserWhoLosesARole() {
+        Api root = createOwner("zoe");
+        open("keys?q=class&in=both&key=zoe/key");
+        logIn("zoe", "zoe");
+        browser.awaitText(".results", "classified");
+        edit("my edit");
+        browser.awaitText("dialog", "classified");
+
+        root.send("PUT", "auth/roles/zoe/permissions?access=read&prefix=shared/", "");
+        browser.await("the page knows the added permission", () -> browser.evaluate(
+                        "return import('./core/session.js').then(s => s.session.me.permissions.length)")
+                .equals("2"));
+        assertThat(browser.text("dialog")).contains("classified");
+
+        root.send("DELETE", "auth/users/zoe/roles/zoe", "");
+        browser.awaitText("kv-editor", "cannot save");
+        browser.awaitNone("dialog");
+        assertThat(browser.text("body")).doesNotContain("classified");
+
+        root.send("PUT", "auth/users/zoe/roles/zoe", "");
+        browser.click("button", "Review and save");
+        confirm("Save");
+        assertThat(root.bytes("zoe/key")).asString().isEqualTo("my edit");
+
+        open("keys?folder=zoe/");
+        browser.awaitText("kv-folder", "zoe/key");
+        root.send("DELETE", "auth/users/zoe/roles/zoe", "");
+        browser.await("the sizes are gone", () -> !browser.text("body").contains("zoe/key"));
     }
 
     /** A proxy presents the certificate, because a browser without a window cannot choose one. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.kubernetes.Examples;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +113,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         browser.click("kv-revert button", "Revert 3 keys");
         confirm("Revert");
 
-        browser.awaitText("kv-revert", "Reverted 2 keys");
+        browser.awaitText("kv-revert", "Reverted only 2 of 3 keys");
         assertThat(browser.text("kv-revert .notice")).contains("gone/c");
         assertThat(api.bytes("gone/a")).asString().isEqualTo("a");
         assertThat(api.bytes("gone/c")).asString().isEqualTo("newer than the preview");
@@ -209,6 +210,74 @@ class ConsolePagesIT extends ConsoleTestBase {
             browser.click("button", "Reveal");
             browser.awaitText("main", "password: " + Examples.base64("hunter2"));
         }
+    }
+
+    @Test
+    void everyViewHidesASecretInAnyFolderAndLayout() {
+        String padding = "x".repeat(200); // so that an excerpt does not have the kind
+        String manifest = "kind:   Secret\nmetadata: {name: " + padding + "}\nstringData: {password: swordfish}\n";
+        Map<String, String> secrets = Map.of(
+                "spaced",
+                "{\"kind\" : \"Secret\", \"note\" : \"" + padding + "\", \"data\" : {\"password\" : \"swordfish\"}}",
+                "yaml",
+                manifest,
+                "embedded",
+                JsonObject.of("apiVersion", "v1", "kind", "ConfigMap", "metadata", JsonObject.of())
+                        .put("data", JsonObject.of("file", manifest))
+                        .encode());
+        long before = node.revision();
+        secrets.forEach((name, value) -> api.put("copies/" + name, value));
+        api.put("copies/protobuf", Examples.secret("swordfish"));
+        api.put("copies/reference", "{\"kind\":\"Secret\",\"name\":\"swordplay\",\"note\":\"" + padding + "\"}");
+
+        open("keys?prefix=copies/&q=sword&in=both");
+        browser.awaitText("kv-search footer", "5 found");
+        assertThat(browser.text(".results")).contains("swordplay").doesNotContain("swordfish");
+        open("changes?prefix=copies/");
+        browser.awaitText("kv-feed", "swordplay");
+        assertThat(browser.text("kv-feed")).containsOnlyOnce("kind");
+        for (String name : secrets.keySet()) {
+            open("changes?view=revert&prefix=copies/" + name + "&to=" + before);
+            browser.click("kv-revert summary", name);
+            browser.awaitText("main", "This is a secret");
+            for (String tab : List.of("edit", "history", "value")) {
+                open("keys?key=copies/" + name + "&tab=" + tab);
+                browser.awaitText("main", "This is a secret");
+                assertThat(browser.text("main")).doesNotContain("swordfish");
+            }
+            browser.click("button", "Reveal");
+            browser.awaitText("main", "swordfish");
+        }
+    }
+
+    @Test
+    void hidesTheValueOfALockAndTheOtherChangeIfTheyAreSecret() {
+        api.send("POST", "leases", "{\"ttl\":3600,\"id\":\"e5\"}");
+        api.send("POST", "locks/secrets%2Fjob", "{\"lease\":\"e5\",\"value\":\"swordfish\"}");
+        open("leases");
+        browser.awaitText("#locks", "secrets/job/e5");
+        assertThat(browser.text("main")).doesNotContain("swordfish");
+        api.send("DELETE", "leases/e5", "");
+
+        api.put("turning/key", "plain");
+        open("keys?key=turning/key");
+        edit("mine");
+        api.put("turning/key", "kind: Secret\nstringData: {password: swordfish}");
+        browser.click(CONFIRM, "Save");
+        browser.awaitText("dialog", "This is a secret");
+        assertThat(browser.text("body")).doesNotContain("swordfish");
+        confirm("Save anyway");
+    }
+
+    @Test
+    void countsTheLocksThatItCannotList() {
+        api.send("POST", "leases", "{\"ttl\":3600,\"id\":\"e6\"}");
+        api.put("%FF/e6?lease=e6", "");
+        open("leases");
+
+        browser.awaitText("#locks", "Not listed: 1 lock");
+
+        api.send("DELETE", "leases/e6", "");
     }
 
     @Test

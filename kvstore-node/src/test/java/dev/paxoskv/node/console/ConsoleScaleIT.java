@@ -70,6 +70,20 @@ class ConsoleScaleIT extends ConsoleTestBase {
     }
 
     @Test
+    void deletesMoreKeysThanAConditionCanCoverOnlyIfTheUserSaysSo() {
+        api.fill("many/", 50_001);
+        open("keys?folder=many/");
+        browser.click("button", "Delete prefix");
+        browser.type("dialog input", "many/", Keys.ENTER);
+        browser.awaitText("dialog", "cannot check so many keys");
+
+        browser.click("dialog label", "Also delete");
+        confirm("and all newer ones");
+
+        browser.awaitText(".toast", "Deleted 50,001 keys");
+    }
+
+    @Test
     void showsAndEditsTheLargestValue() {
         String value = "a line of 16 B.\n".repeat(96 * 1024 - 8) + "the end."; // the key counts against the limit too
         api.put("largest", value);
