@@ -607,9 +607,13 @@ paths:
       description: |-
         The range is required: give `prefix`, or both `start` and `end`.
 
+        To delete only keys that you have seen, add the query parameter `if_none_created_after` with the `revision` of your
+        list. If the range has a newer key, the node deletes nothing, and answers 412 `precondition_failed`. This condition
+        needs the permission to read the range, and works for up to 50,000 keys.
+
         For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
         `POST /api/v1/sessions`.
-      x-described-parameters: [once]
+      x-described-parameters: [if_none_created_after, once]
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - $ref: '#/components/parameters/Start'
@@ -5912,7 +5916,7 @@ components:
         | 409 | `time_unknown` | no | The node cannot map this time to a revision, because it lies between two writes of the same second, because a clock jumped around that time, or because no revision has a time yet. A revision works instead. |
         | 410 | `compacted` | no | The revision or time is older than the history. A list or a watch must start again. |
         | 410 | `session_ended`, `result_released` | unsafe | The client session has ended, or has dropped the result of this write. This attempt did nothing, but the outcome of earlier attempts is unknown. |
-        | 412 | `precondition_failed` | no | The condition in `If-Match` or `If-None-Match` does not hold. |
+        | 412 | `precondition_failed` | no | The condition in `If-Match`, `If-None-Match` or `if_none_created_after` does not hold. |
         | 413 | `too_large`, `key_too_large`, `value_too_large`, `request_too_large` | no | The body, a key, a value, or all keys and values together exceed a size limit. |
         | 414 | `uri_too_long` | no | A key in the URI has more than 4 KiB. |
         | 415 | `unsupported_media_type` | no | The request must have `Content-Type: application/json`, or has a `Content-Encoding` that the node does not decode. |
