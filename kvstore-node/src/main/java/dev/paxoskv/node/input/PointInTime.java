@@ -33,7 +33,9 @@ public sealed interface PointInTime {
         return switch (this) {
             case Revision _ -> name;
             case Time(Instant time) -> name + ", the state at " + Times.withAge(time.toEpochMilli());
-            case Ago(Duration distance) -> new Time(Instant.now().minus(distance)).describe(revision);
+            case Ago(Duration distance) ->
+                name + ", the state at about "
+                        + Times.withAge(Instant.now().minus(distance).getEpochSecond() * 1000);
         };
     }
 

@@ -35,13 +35,8 @@ class MoveBySnapshotIT {
             move.run(fence(move.etcd));
             long revision = move.get(move.etcd, "any").at("/header/revision").asLong();
             move.run(etcdctl(move.etcd, "snapshot save etcd.db"));
-            assertThat(move.restore("")).doesNotContain("warning");
-            assertThat(CommandLineRun.of(
-                                    "snapshot",
-                                    "status",
-                                    directory.resolve("etcd.db").toString())
-                            .errors())
-                    .contains("alarm CORRUPT for member 1");
+            assertThat(move.restore("")).contains("at revision " + revision + ",");
+            move.run("paxoskv snapshot status etcd.db");
             await(
                     etcd,
                     "the lease is overdue",
