@@ -42,6 +42,7 @@ class FollowIT {
         try (FollowedEtcd stores = new FollowedEtcd(directory, true);
                 NodeProcess second = stores.process("second", "run")) {
             stores.start();
+            stores.restartNodeWith("PAXOSKV_MAX_TXN_OPS", "1000"); // as etcd
             StoreClient etcd = stores.etcd;
             writeRandomly(etcd); // these puts name leases that end before any poll
             stores.follower.start();

@@ -43,7 +43,7 @@ class ConsoleFilesTest extends HttpTestBase {
 
     @Test
     void onlyItsFilesNeedNoLogin() {
-        jsonRequest().body("{\"name\":\"root\"}").post("/api/v1/auth/users");
+        jsonRequest().body("{\"name\":\"root\",\"password\":\"secret\"}").post("/api/v1/auth/users");
         jsonRequest().put("/api/v1/auth/users/root/roles/root");
         jsonRequest().post("/api/v1/auth/enable").then().statusCode(200);
 

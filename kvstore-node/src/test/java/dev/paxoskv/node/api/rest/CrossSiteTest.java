@@ -68,7 +68,7 @@ class CrossSiteTest extends HttpTestBase {
         assertThat(ask("GET /api/v1/kv/a", host).statusCode()).isEqualTo(503);
         store.state(NodeStatus.State.SERVING);
 
-        jsonRequest().body("{\"name\":\"root\"}").post("/api/v1/auth/users");
+        jsonRequest().body("{\"name\":\"root\",\"password\":\"secret\"}").post("/api/v1/auth/users");
         jsonRequest().put("/api/v1/auth/users/root/roles/root");
         jsonRequest().post("/api/v1/auth/enable").then().statusCode(200);
         assertThat(ask("GET /kvstore_next", host).statusCode()).isEqualTo(401);

@@ -185,7 +185,7 @@ class RevertResourcesTest extends HttpTestBase {
     @Test
     void needsOnlyTheOrdinaryPermissions() {
         makeMistakes();
-        json(jsonRequest().body("{\"name\":\"root\"}").post("/api/v1/auth/users"));
+        json(jsonRequest().body("{\"name\":\"root\",\"password\":\"secret\"}").post("/api/v1/auth/users"));
         json(jsonRequest().put("/api/v1/auth/users/root/roles/root"));
         for (String access : List.of("read", "write", "readwrite")) {
             JsonObject name = new JsonObject().put("name", access);
