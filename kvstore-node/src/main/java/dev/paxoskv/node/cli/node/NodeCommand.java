@@ -23,6 +23,7 @@ import io.quarkus.runtime.configuration.ConfigUtils;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -191,6 +192,12 @@ public final class NodeCommand implements Callable<Integer> {
     public Integer call() {
         if (data != null && data.isBlank()) {
             throw new CommandFailure(ExitCode.USAGE, "--data is empty; name a directory, or omit the option");
+        }
+        if (data != null && (data.contains("${") || data.contains("$$")) && !Files.isDirectory(Path.of(data))) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--data \"" + data + "\" does not exist, and the node expands no variables in options; write the"
+                            + " path that has the data, or create this directory if that is its name");
         }
         if (ephemeral
                 && Stream.of(clusterFile, addr, data, engine, peerAddr, httpAddr, grpcAddr, listen)

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class NodeCommandTest {
@@ -52,6 +57,24 @@ class NodeCommandTest {
                     .doesNotContain("SRCFG", "Exception", "report it");
         } finally {
             System.clearProperty(setting);
+            System.clearProperty("paxoskv.cluster-file");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"${HOME}", "a$$b"})
+    void anUnexpandedVariableFoundsNoStoreUnlessItsDirectoryExists(String name, @TempDir Path parent) throws IOException {
+        Path directory = parent.resolve(name);
+        String[] start = {"node", "--data", directory.toString(), "--cluster", "missing.json"};
+        try {
+            CommandLineRun refused = CommandLineRun.of(start);
+            assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+            assertThat(refused.errors()).contains("expands no variables");
+
+            Files.createDirectory(directory);
+            assertThat(CommandLineRun.of(start).errors()).contains("missing.json");
+        } finally {
+            System.clearProperty("paxoskv.data");
             System.clearProperty("paxoskv.cluster-file");
         }
     }
