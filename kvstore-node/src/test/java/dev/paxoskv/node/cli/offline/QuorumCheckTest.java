@@ -25,7 +25,7 @@ class QuorumCheckTest {
     @TempDir
     private Path directory;
 
-    private final ServerSocket port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket port = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
     private final String address = "127.0.0.1:" + port.getLocalPort();
 
     QuorumCheckTest() throws IOException {}
