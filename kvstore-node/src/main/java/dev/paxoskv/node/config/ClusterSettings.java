@@ -35,7 +35,8 @@ final class ClusterSettings {
             throw new ConfigException("a node that joins other members needs a unique name: set --name");
         }
         List<Address> seeds = seeds(settings);
-        Optional<String> omission = NamedMembers.omission(settings, topology.self().peer());
+        Optional<String> omission =
+                NamedMembers.omission(settings, topology.self().peer());
         if (mode == Mode.STATIC && omission.isPresent()) {
             // a member that has moved keeps its first list, as in etcd; that list must never found a cluster
             if (!EtcdDirectory.hasOwnData(topology.data())) {

@@ -345,9 +345,10 @@ public record NodeConfig(
      */
     public void requireProtection() {
         if (isUnprotected) {
-            throw new ConfigException("other machines could read and change all data, because " + name()
-                    + " would listen on public addresses without TLS. Set --tls-cert, --tls-key and --tls-ca, or listen"
-                    + " only on this machine with --listen localhost, or allow it with --insecure (PAXOSKV_INSECURE=true)");
+            throw new ConfigException(
+                    "other machines could read and change all data, because " + name()
+                            + " would listen on public addresses without TLS. Set --tls-cert, --tls-key and --tls-ca, or listen"
+                            + " only on this machine with --listen localhost, or allow it with --insecure (PAXOSKV_INSECURE=true)");
         }
     }
 

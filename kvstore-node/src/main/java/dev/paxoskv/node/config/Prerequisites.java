@@ -29,7 +29,8 @@ final class Prerequisites {
         NodeSettings.Login login = settings.login();
         boolean hasClientTls = tls.certFile().isPresent() || tls.selfSigned();
         boolean hasTls = hasClientTls || peers.certFile().isPresent() || peers.selfSigned();
-        boolean hasKey = Stream.of(login.publicKeyFile(), login.privateKeyFile()).anyMatch(Optional::isPresent);
+        boolean hasKey =
+                Stream.of(login.publicKeyFile(), login.privateKeyFile()).anyMatch(Optional::isPresent);
         return switch (name) {
             case "tls.mode" -> when(!hasTls && tls.mode().strip().equalsIgnoreCase("required"), "tls.cert-file");
             case "tls.protect-administration" ->

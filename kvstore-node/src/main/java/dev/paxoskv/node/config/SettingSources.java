@@ -50,7 +50,8 @@ public final class SettingSources {
      * @param sources has the sources of the settings
      * @throws ConfigException if a setting is unknown, has an invalid value, or would not take effect
      */
-    static NodeSettings read(SmallRyeConfigBuilder sources, Map<String, String> environment, Consumer<String> warnings) {
+    static NodeSettings read(
+            SmallRyeConfigBuilder sources, Map<String, String> environment, Consumer<String> warnings) {
         SmallRyeConfig config;
         try {
             config = sources.addDiscoveredConverters()
@@ -126,8 +127,8 @@ public final class SettingSources {
         }
         String setting = SettingNames.PREFIX + name;
         if (name.equals("compaction.retention")) {
-            problems.reject(
-                    setting + " has no unit: write " + value + "h for hours, as in etcd, or " + value + "s for seconds");
+            problems.reject(setting + " has no unit: write " + value + "h for hours, as in etcd, or " + value
+                    + "s for seconds");
         } else {
             problems.warn(setting + " has no unit, and is read as seconds; write " + value + "s");
         }

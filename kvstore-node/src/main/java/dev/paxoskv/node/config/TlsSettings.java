@@ -67,7 +67,8 @@ final class TlsSettings {
             throw new ConfigException("paxoskv.peer-tls.enabled is false; remove the other settings of peer-tls");
         }
         if (!hasClientSide && !hasPeerSide && namedMode().isEmpty()) {
-            throw new ConfigException(invalidMode() + "; remove it, because a node without certificates does not use TLS");
+            throw new ConfigException(
+                    invalidMode() + "; remove it, because a node without certificates does not use TLS");
         }
         boolean isShared = peer.enabled() && !hasPeerSide;
         Optional<TlsOptions> clients = hasClientSide ? Optional.of(clients(isShared)) : Optional.empty();
@@ -105,7 +106,8 @@ final class TlsSettings {
                     + " without TLS have no certificate: enable TLS first");
         }
         if (tls.clientCertAuth() && hasPlainListener) {
-            warnings.accept("clients of the URLs with http:// or unix:// need no certificate; use https:// to require one");
+            warnings.accept(
+                    "clients of the URLs with http:// or unix:// need no certificate; use https:// to require one");
         }
         TlsPolicy policy = policy(tls.allowedNames(), tls.allowedHosts());
         if (policy.restrictsNames() && !tls.clientCertAuth()) {
@@ -178,7 +180,8 @@ final class TlsSettings {
             Optional<String> rejection = client.rejectionByMembers();
             if (rejection.isPresent() && !lacksClientUsage(single)) {
                 throw new ConfigException(failure + rejection.get()
-                        + ". Replace it, or remove paxoskv.peer-tls.client-cert-file and client-key-file to use " + files);
+                        + ". Replace it, or remove paxoskv.peer-tls.client-cert-file and client-key-file to use "
+                        + files);
             }
             return both;
         } catch (TlsException unusable) {

@@ -131,7 +131,8 @@ public final class Variables {
         Optional<String> setting = intended.flatMap(found -> settingOf(PREFIX + found.replaceFirst("=.*", "")));
         boolean isMistake = setting.map(found -> isMeantAs(found, value, given.apply(found)))
                 .orElseGet(() -> !isOff(value) && ESSENTIAL_TOPIC.matcher(name).matches());
-        String hint = intended.map(found -> "; did you mean " + PREFIX + found + "?").orElse("");
+        String hint =
+                intended.map(found -> "; did you mean " + PREFIX + found + "?").orElse("");
         if (isMistake) {
             problems.reject(variable + " is not a setting" + (hint.isEmpty() ? "." : hint)
                     + " Correct the name, or remove the variable" + SettingSources.keepData(setting.orElse("")));

@@ -23,7 +23,8 @@ public record StoreAccess(
         Duration timeout) {
     /** A client without credentials. It has no secret to lose, so it trusts every server. */
     public static StoreAccess ofStranger(Duration timeout) {
-        var anyServer = (X509ExtendedTrustManager) InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
+        var anyServer =
+                (X509ExtendedTrustManager) InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
         return new StoreAccess("--", () -> new ClientTls(anyServer, null), null, null, timeout);
     }
 

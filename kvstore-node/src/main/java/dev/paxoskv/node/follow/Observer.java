@@ -155,7 +155,9 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
         List<String> failures = new ArrayList<>(Obstacles.ofLimits(target.status()));
         List<URI> nodes = reachableNodes(failures::add);
         Strangers strangers = Strangers.tryAt(
-                running.stream().filter(member -> !member.status().getIsLearner()).map(Running::address),
+                running.stream()
+                        .filter(member -> !member.status().getIsLearner())
+                        .map(Running::address),
                 Stream.concat(nodes.stream(), target.store().members().stream().map(StoreMember::address))
                         .distinct(),
                 patience);

@@ -87,11 +87,12 @@ record Strangers(Barrier etcd, List<Tried> nodes) {
     List<String> closures() {
         return nodes.stream()
                 .filter(node -> node.barrier() == Barrier.ROOT_ONLY)
-                .map(node -> node.address() + " serves only the certificate of root, because authentication is disabled."
-                        + (etcd == Barrier.NONE
-                                ? " To admit all clients as etcd does, start the nodes with PAXOSKV_LOGIN_REQUIRED=false"
-                                : " To admit etcd's clients, start the nodes with --client-cert-auth, and without"
-                                        + " login.required"))
+                .map(node ->
+                        node.address() + " serves only the certificate of root, because authentication is disabled."
+                                + (etcd == Barrier.NONE
+                                        ? " To admit all clients as etcd does, start the nodes with PAXOSKV_LOGIN_REQUIRED=false"
+                                        : " To admit etcd's clients, start the nodes with --client-cert-auth, and without"
+                                                + " login.required"))
                 .toList();
     }
 }

@@ -47,7 +47,10 @@ final class LoginCheck {
         }
         RequiredLogin rule = config.tokens().requiredLogin();
         Path closed = config.dataDirectory().resolve(CLOSED);
-        if (rule == RequiredLogin.BY_DEFAULT && !Files.exists(closed) && hasRun(opened) && lacksLogins(config, opened)) {
+        if (rule == RequiredLogin.BY_DEFAULT
+                && !Files.exists(closed)
+                && hasRun(opened)
+                && lacksLogins(config, opened)) {
             throw new ConfigException(config.name() + " has served clients without a login, and would reject them,"
                     + " because other machines can connect without a certificate, and authentication is disabled in its"
                     + " data. To keep serving all clients, set PAXOSKV_LOGIN_REQUIRED=false. To require a login, set it"
@@ -103,7 +106,8 @@ final class LoginCheck {
 
     private static boolean enablesLogins(Entry entry) {
         return entry instanceof Entry.Batch batch
-                && batch.commands().stream().anyMatch(command -> enablesLogins(OperationCodec.decode(command.payload())));
+                && batch.commands().stream()
+                        .anyMatch(command -> enablesLogins(OperationCodec.decode(command.payload())));
     }
 
     private static boolean enablesLogins(Operation operation) {

@@ -246,7 +246,8 @@ public final class Differences {
                         + ", or is already undone");
             }
         } else {
-            description = point instanceof PointInTime.Time ? point.describe(revision) : "revision " + revision + ", " + when;
+            description =
+                    point instanceof PointInTime.Time ? point.describe(revision) : "revision " + revision + ", " + when;
             if (selection.followsDeletions() && !begun) {
                 warn("there is no deletion of " + selected() + " to undo; check the spelling and the point"
                         + (selection.oneKey() ? ", or use --prefix" : ""));

@@ -59,8 +59,8 @@ public record SourceChoice(
                         ? new OperationFailure(Kind.FAILED, missing.getMessage() + otherWays(backup))
                         : missing;
             }
-            progress.accept("used the cluster's history instead of the " + backup.kind() + ", because "
-                    + missing.getMessage());
+            progress.accept(
+                    "used the cluster's history instead of the " + backup.kind() + ", because " + missing.getMessage());
         }
     }
 

@@ -114,11 +114,15 @@ class MoveBySnapshotIT {
         try (Move move = new Move(directory)) {
             move.startEtcd("old");
             String member = Long.toUnsignedString(Long.parseUnsignedLong(
-                    move.run(etcdctl(move.etcd, "member list")).split(",", -1)[0].strip(), 16));
+                    move.run(etcdctl(move.etcd, "member list"))
+                            .split(",", -1)[0]
+                            .strip(),
+                    16));
             move.run(fence(move.etcd).replace("\"1\"", '"' + member + '"'));
             move.run(etcdctl(move.etcd, "snapshot save etcd.db"));
 
-            assertThat(move.attempt("paxoskv snapshot status etcd.db").exitCode()).isOne();
+            assertThat(move.attempt("paxoskv snapshot status etcd.db").exitCode())
+                    .isOne();
             assertThat(move.restore("--ignore-corrupt-alarm")).containsPattern("at revision \\d{13,},");
         }
     }

@@ -71,7 +71,10 @@ class RecoveryPremiseIT {
             stop(stale);
             write(newer);
             stop(cluster.member(1));
-            Await.until("the quorum is lost", TestCluster.PATIENCE, () -> !newer.http().isReady());
+            Await.until(
+                    "the quorum is lost",
+                    TestCluster.PATIENCE,
+                    () -> !newer.http().isReady());
 
             for (String option : List.of("--dry-run", "--assume-stopped")) {
                 CommandLineRun run = with(recover, option);

@@ -35,7 +35,8 @@ class VariablesTest {
     void aNearMissStopsTheNodeAndSuggestsTheName(String typed, String intended) {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> check(Map.of("PAXOSKV_" + typed, "secret")))
-                .withMessageStartingWith("PAXOSKV_" + typed + " is not a setting; did you mean PAXOSKV_" + intended + "?")
+                .withMessageStartingWith(
+                        "PAXOSKV_" + typed + " is not a setting; did you mean PAXOSKV_" + intended + "?")
                 .withMessageNotContaining("secret");
     }
 
@@ -59,8 +60,8 @@ class VariablesTest {
     @CsvSource({"CLUSTER, CLUSTER_FILE", "JAVA_OPT, JAVA_OPTS", "MEMBER_PORT, MEMBER_HOST"})
     void aHarmlessNearMissGetsAWarning(String typed, String intended) {
         assertThat(check(Map.of("PAXOSKV_" + typed, "1")))
-                .containsExactly(
-                        "PAXOSKV_" + typed + " is not a setting, and is ignored; did you mean PAXOSKV_" + intended + "?");
+                .containsExactly("PAXOSKV_" + typed + " is not a setting, and is ignored; did you mean PAXOSKV_"
+                        + intended + "?");
     }
 
     @Test

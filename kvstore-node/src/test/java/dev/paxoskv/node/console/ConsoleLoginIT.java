@@ -163,7 +163,10 @@ class ConsoleLoginIT extends ConsoleTestBase {
     private Api createOwner(String name) {
         Api root = api.loggedIn("root", "secret");
         root.put(name + "/key", "classified");
-        root.send("POST", "auth/users", JsonObject.of("name", name, "password", name).encode());
+        root.send(
+                "POST",
+                "auth/users",
+                JsonObject.of("name", name, "password", name).encode());
         root.send("POST", "auth/roles", JsonObject.of("name", name).encode());
         root.send("PUT", "auth/roles/" + name + "/permissions?access=readwrite&prefix=" + name + "/", "");
         root.send("PUT", "auth/users/" + name + "/roles/" + name, "");
@@ -195,9 +198,10 @@ class ConsoleLoginIT extends ConsoleTestBase {
         browser.awaitText("dialog", "classified");
 
         root.send("PUT", "auth/roles/zoe/permissions?access=read&prefix=shared/", "");
-        browser.await("the page knows the added permission", () -> browser.evaluate(
-                        "return import('./core/session.js').then(s => s.session.me.permissions.length)")
-                .equals("2"));
+        browser.await(
+                "the page knows the added permission",
+                () -> browser.evaluate("return import('./core/session.js').then(s => s.session.me.permissions.length)")
+                        .equals("2"));
         assertThat(browser.text("dialog")).contains("classified");
 
         root.send("DELETE", "auth/users/zoe/roles/zoe", "");

@@ -141,8 +141,7 @@ final class FollowedEtcd implements AutoCloseable {
         }
         // With TLS and without logins, an administrator needs the certificate of root.
         TestCertificates own = secure ? TestCertificates.USER : TestCertificates.ROOT;
-        return flags(
-                true, login, "--cacert=" + own.authority(), "--cert=" + own.certificate(), "--key=" + own.key());
+        return flags(true, login, "--cacert=" + own.authority(), "--cert=" + own.certificate(), "--key=" + own.key());
     }
 
     /** Starts both stores with the keys {@code a} and {@code b} of the revisions 2 and 3. */

@@ -10,7 +10,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StrangersTest {
     @ParameterizedTest
-    @CsvSource({"NONE, NONE", "NONE, LOGIN", "NONE, UNKNOWN", "LOGIN, LOGIN", "LOGIN, CERTIFICATE", "UNKNOWN, CERTIFICATE"})
+    @CsvSource({
+        "NONE, NONE",
+        "NONE, LOGIN",
+        "NONE, UNKNOWN",
+        "LOGIN, LOGIN",
+        "LOGIN, CERTIFICATE",
+        "UNKNOWN, CERTIFICATE"
+    })
     void aNodeMayBeAsStrictAsEtcdOrStricter(Barrier etcd, Barrier node) {
         assertThat(strangers(etcd, node).openings()).isEmpty();
         assertThat(strangers(etcd, node).closures()).isEmpty();

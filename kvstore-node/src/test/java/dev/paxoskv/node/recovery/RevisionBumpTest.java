@@ -12,7 +12,6 @@ class RevisionBumpTest {
     private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
     private static final long WRITES_A_MINUTE = 60 * 150_000;
 
-
     private static long restored(long revision, Instant time) {
         return revision + RevisionBump.byClock(InstantSource.fixed(time)).addedTo(revision);
     }

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the packaged program with the variables and options that releases accepted. */
 @Tag("full")
 class ReleasedInputIT {
-    private static final String TLS =
-            "TLS_CERT_FILE=@/node.pem TLS_KEY_FILE=@/key.pem TLS_CA_FILE=@/ca.pem TLS_MODE=";
+    private static final String TLS = "TLS_CERT_FILE=@/node.pem TLS_KEY_FILE=@/key.pem TLS_CA_FILE=@/ca.pem TLS_MODE=";
 
     private final NodePorts ports = NodePorts.free(1).getFirst();
     private final String endpoint = ports.host() + ":" + ports.http();

@@ -163,6 +163,8 @@ class LoginCheckTest {
             all.put("paxoskv." + parts[0], parts[1]);
         }
         return NodeConfig.read(
-                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(all, "test", 100)), Map.of(), _ -> {});
+                new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(all, "test", 100)),
+                Map.of(),
+                _ -> {});
     }
 }

@@ -73,8 +73,7 @@ public final class Actor {
                 case Action.ClearRecovery _ -> recovery(cluster).clear();
                 case Action.ClearVolumeDeletion _ -> recovery(cluster).clearVolumeDeletion();
                 case Action.ReadVolume change -> recovery(cluster).read(change, defaults);
-                case Action.RunRecovery change ->
-                    recovery(cluster).convert(change, seen.observation(), defaults);
+                case Action.RunRecovery change -> recovery(cluster).convert(change, seen.observation(), defaults);
                 case Action.DeleteRecoveryJobs change -> recovery(cluster).deleteJobs(change);
                 case Action.Bootstrap change -> new MemberChanges(admin, cluster, seen).bootstrap(change);
                 case Action.AddLearner change -> new MemberChanges(admin, cluster, seen).add(change);

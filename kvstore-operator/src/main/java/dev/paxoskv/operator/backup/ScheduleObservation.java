@@ -37,7 +37,13 @@ public record ScheduleObservation(
      * @param clusterId the cluster whose data it has; null if that is unknown
      * @param terminating whether the backup is being deleted
      */
-    public record BackupView(String name, String uid, Instant due, State state, @Nullable String clusterId, boolean terminating) {
+    public record BackupView(
+            String name,
+            String uid,
+            Instant due,
+            State state,
+            @Nullable String clusterId,
+            boolean terminating) {
 
         /** The state of a backup. */
         public enum State {

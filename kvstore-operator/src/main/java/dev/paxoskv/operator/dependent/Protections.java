@@ -26,7 +26,8 @@ public final class Protections {
     private static final Pattern OTHERS = Pattern.compile("console|swagger-ui|grpc-on-http-port|grpc-gateway|.*quota");
 
     private static final List<String> SETTINGS = MemberSettings.ofNode().stream()
-            .filter(name -> GROUP.matcher(name).matches() || OTHERS.matcher(name).matches())
+            .filter(name ->
+                    GROUP.matcher(name).matches() || OTHERS.matcher(name).matches())
             .toList();
 
     private static final Pattern WITHOUT_UNIT = Pattern.compile("0*[1-9][0-9]*");
@@ -52,7 +53,8 @@ public final class Protections {
         Stream<String> keys = MemberSettings.isNewer(spec) ? Stream.empty() : MemberSettings.unknown(spec).stream();
         return keys.map(key -> key.substring(0, Math.min(key.length(), MAX_KEY_LENGTH)))
                 .flatMap(key -> meant(key).stream()
-                        .map(name -> "spec.config." + key + " is not a setting, so it would have no effect: correct or remove it"
+                        .map(name -> "spec.config." + key
+                                + " is not a setting, so it would have no effect: correct or remove it"
                                 + " (the nearest setting is " + name + ")"))
                 .findFirst();
     }

@@ -246,11 +246,13 @@ final class Recovering {
                 .collect(Collectors.joining(", "));
         return pods.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Stop(
-                        Trouble.KEPT_VOLUMES,
-                        now.name(survivor) + " serves clients alone. The operator keeps the claims of excluded members,"
-                                + " because they may have the only copy of a write: " + pods
-                                + ". Retain their volumes, and delete the claims yourself, so that new members can join"));
+                : Optional.of(
+                        new Stop(
+                                Trouble.KEPT_VOLUMES,
+                                now.name(survivor)
+                                        + " serves clients alone. The operator keeps the claims of excluded members,"
+                                        + " because they may have the only copy of a write: " + pods
+                                        + ". Retain their volumes, and delete the claims yourself, so that new members can join"));
     }
 
     /** The request acknowledges only the loss of the data of the cluster that it names. */

@@ -128,7 +128,8 @@ final class Diagnosis {
                 seen.intent().recovery() == null || seen.intent().recovery().deletesOtherVolumes()
                         ? kubectl.describe("pvc")
                         : kubectl.patch("{\"recovery\":{\"deleteOtherVolumes\":true}}");
-            case KEPT_VOLUMES -> kubectl.releaseVolumes(names(seen.claims().stream().filter(ClaimView::isKept)));
+            case KEPT_VOLUMES ->
+                kubectl.releaseVolumes(names(seen.claims().stream().filter(ClaimView::isKept)));
             case VOLUMES_NOT_RETAINED -> kubectl.retainVolumes(names(seen.claimsToRetain().stream()));
             case STORAGE_CLASS ->
                 seen.intent().replicas() == 1 && seen.membership() != null

@@ -128,7 +128,10 @@ class RecoveryScenarioTest {
     @Test
     void keepsTheVolumeOfAnExcludedMemberUntilTheUserDeletesIt() {
         loseMajority();
-        var claim = world.client.persistentVolumeClaims().inNamespace(world.namespace).withName("data-demo-0");
+        var claim = world.client
+                .persistentVolumeClaims()
+                .inNamespace(world.namespace)
+                .withName("data-demo-0");
         var _ = claim.edit(excluded -> {
             excluded.getMetadata().getAnnotations().put("paxoskv.dev/excluded", "rolled_back");
             return excluded;

@@ -322,8 +322,7 @@ class TakeoverTest {
         assertThat(FollowOptions.asFields(
                         "check --source-cacert; give --source-metrics, or add --assume-no-clients; --other"))
                 .isEqualTo("check spec.bootstrap.follow.ca; give spec.cutover.metricsPort; --other");
-        assertThat(FollowOptions.asFields("add --assume-clients-work"))
-                .isEqualTo("add spec.cutover.assumeClientsWork");
+        assertThat(FollowOptions.asFields("add --assume-clients-work")).isEqualTo("add spec.cutover.assumeClientsWork");
     }
 
     private void remember(TakeoverState state) {

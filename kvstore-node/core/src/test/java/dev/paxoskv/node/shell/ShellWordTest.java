@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShellWordTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a b", "ann's", "a$(echo b)", "a`echo b`", "$HOME", "~", "*", "[::1]:4000", "a\nb", "a\\"})
+    @ValueSource(
+            strings = {"", "a b", "ann's", "a$(echo b)", "a`echo b`", "$HOME", "~", "*", "[::1]:4000", "a\nb", "a\\"})
     void aShellReadsTheTextBack(String text) throws Exception {
         Process shell = new ProcessBuilder("sh", "-c", "printf '<%s>' " + ShellWord.of(text)).start();
 

@@ -113,8 +113,8 @@ final class ArchiveRunCommand implements Callable<Integer> {
         Optional<Address> address = metricsAddress();
         // an archiver can end at any moment, because the next one continues after the last complete file
         try (StopRequest _ = StopRequest.handle(() -> System.exit(ExitCode.OK));
-                ArchiveStore store = Objects.requireNonNull(location, "picocli sets it")
-                        .openToWrite(encryption.keysToWrite());
+                ArchiveStore store =
+                        Objects.requireNonNull(location, "picocli sets it").openToWrite(encryption.keysToWrite());
                 RestSource source = new RestSource(endpoints, System::nanoTime);
                 ArchiverTasks tasks = new ArchiverTasks(console.err())) {
             console.err()

@@ -69,8 +69,8 @@ record LocalTls(Path directory) {
 
     /** The options with which curl, paxoskv and etcdctl verify the nodes, and log in as root. */
     String clientOptions() {
-        return "--cacert " + ShellWord.of(authority()) + " --cert " + ShellWord.of(rootCertificate())
-                + " --key " + ShellWord.of(rootKey());
+        return "--cacert " + ShellWord.of(authority()) + " --cert " + ShellWord.of(rootCertificate()) + " --key "
+                + ShellWord.of(rootKey());
     }
 
     /** Verifies the nodes, and logs in as root. */

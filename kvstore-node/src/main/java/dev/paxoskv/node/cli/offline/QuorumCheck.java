@@ -72,7 +72,10 @@ final class QuorumCheck {
      * @param otherwise says what to do instead about these members, which have no quorum
      */
     void requireStopped(
-            Set<ClusterId> clusters, List<String> addresses, String ifServing, Function<List<Running>, String> otherwise) {
+            Set<ClusterId> clusters,
+            List<String> addresses,
+            String ifServing,
+            Function<List<Running>, String> otherwise) {
         QuorumProbe.Result result = ask(addresses);
         List<Running> members = membersOf(clusters, result);
         rejectServing(

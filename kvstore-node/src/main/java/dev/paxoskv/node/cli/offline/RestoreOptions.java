@@ -127,8 +127,8 @@ public final class RestoreOptions {
         Reader restore = new Reader() {
             @Override
             public void read(Consumer<SnapshotSink> state) {
-                SnapshotOrigin<RuntimeException> checked = sink -> state.accept(sink.after(header ->
-                        checkQuorum(only, header.latestConfiguration().members())));
+                SnapshotOrigin<RuntimeException> checked = sink -> state.accept(sink.after(
+                        header -> checkQuorum(only, header.latestConfiguration().members())));
                 report(console, Restore.run(checked, founding.engine(), directory, only, cluster, bump));
             }
 
@@ -174,7 +174,8 @@ public final class RestoreOptions {
                         .toList(),
                 "To undo a mistake in the running cluster, use 'paxoskv revert'. To repair one member, replace it with"
                         + " 'paxoskv member remove' and 'paxoskv member add'",
-                _ -> "Stop them. To keep their writes, run 'paxoskv recover' on the newest of them instead of a restore");
+                _ ->
+                        "Stop them. To keep their writes, run 'paxoskv recover' on the newest of them instead of a restore");
     }
 
     private boolean isUnusedAndWritable() {

@@ -192,9 +192,10 @@ public final class SnapshotInput {
 
     private static void requireTrusted(EtcdSnapshot etcd, HashCheckOption hashCheck) throws IOException {
         if (etcd.lacksChecksum() && hashCheck.requiresHash()) {
-            throw new SnapshotException("it has no hash, so damaged values would not be noticed. It is either truncated,"
-                    + " or the database of a member of etcd, which can lack writes that are only in its write-ahead"
-                    + " log. Use a file from 'etcdctl snapshot save', or add --skip-hash-check");
+            throw new SnapshotException(
+                    "it has no hash, so damaged values would not be noticed. It is either truncated,"
+                            + " or the database of a member of etcd, which can lack writes that are only in its write-ahead"
+                            + " log. Use a file from 'etcdctl snapshot save', or add --skip-hash-check");
         }
         for (EtcdAlarm alarm : etcd.alarms()) {
             if (alarm.isCorruption() && !hashCheck.acceptsCorruption()) {

@@ -76,7 +76,8 @@ public final class DiffCommand extends ClientCommand {
             console.err().println("compared with " + differences.description());
             if (!differences.isComplete()) {
                 throw new CommandFailure(
-                        ExitCode.CONFLICT, "the list may be incomplete, because some changes since the point are unknown");
+                        ExitCode.CONFLICT,
+                        "the list may be incomplete, because some changes since the point are unknown");
             }
         }
         return ExitCode.OK;

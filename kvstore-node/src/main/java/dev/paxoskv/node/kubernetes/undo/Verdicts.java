@@ -143,8 +143,8 @@ final class Verdicts {
         ObjectKey crd = ObjectKey.clusterWide(ObjectKey.CRDS, key.resource());
         StoredObject definition = current.get(crd);
         if (key.hasGroup() && (definition != null || old.get(crd) != null) && !isOpen(crd)) {
-            return Optional.of(
-                    "its CRD is gone or terminating. If it was deleted later, first run revert --crd " + ShellWord.of(crd.name()));
+            return Optional.of("its CRD is gone or terminating. If it was deleted later, first run revert --crd "
+                    + ShellWord.of(crd.name()));
         }
         // One such object would make each list of its resource fail.
         if (definition != null

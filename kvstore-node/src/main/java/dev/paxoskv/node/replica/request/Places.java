@@ -10,6 +10,7 @@ public final class Places {
 
     @SuppressWarnings("UndefinedEquals") // each caller has its own future
     private final SequencedSet<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
+
     private int free;
 
     public Places(int count) {

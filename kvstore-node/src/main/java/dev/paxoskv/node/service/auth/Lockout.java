@@ -24,13 +24,15 @@ public final class Lockout {
 
     /** Whether {@link #follows} can be true for a change, so that it needs the current users. */
     public static boolean canFollow(Operation change) {
-        return change.equals(new Operation.SwitchAuth(true)) || losingAccess(change).isPresent();
+        return change.equals(new Operation.SwitchAuth(true))
+                || losingAccess(change).isPresent();
     }
 
     /** Whether a change locks all administrators out. False for changes that the state machine rejects anyway. */
     public boolean follows(Operation change, AuthState auth) {
         List<String> able = auth.users().values().stream()
-                .filter(user -> user.isAdministrator() && (isUsable(user.password()) || needsNoPassword.test(user.name())))
+                .filter(user ->
+                        user.isAdministrator() && (isUsable(user.password()) || needsNoPassword.test(user.name())))
                 .map(User::name)
                 .toList();
         if (!auth.isEnabled()) {
@@ -47,9 +49,10 @@ public final class Lockout {
     }
 
     public static ProtectedAdministrationException rejection() {
-        return new ProtectedAdministrationException("no administrator could log in after this change: no user with the role"
-                + " root would have a password, and this node accepts no client certificate or token instead."
-                + " First give that role to a user with a password");
+        return new ProtectedAdministrationException(
+                "no administrator could log in after this change: no user with the role"
+                        + " root would have a password, and this node accepts no client certificate or token instead."
+                        + " First give that role to a user with a password");
     }
 
     /** The state machine protects the user root and its role. */
@@ -60,7 +63,9 @@ public final class Lockout {
         if (change instanceof Operation.DeleteUser(String user) && !user.equals(ROOT)) {
             return Optional.of(user);
         }
-        return change instanceof Operation.RevokeRole(String user, String role) && role.equals(ROOT) && !user.equals(ROOT)
+        return change instanceof Operation.RevokeRole(String user, String role)
+                        && role.equals(ROOT)
+                        && !user.equals(ROOT)
                 ? Optional.of(user)
                 : Optional.empty();
     }

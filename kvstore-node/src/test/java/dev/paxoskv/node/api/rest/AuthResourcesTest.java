@@ -196,7 +196,9 @@ class AuthResourcesTest extends HttpTestBase {
 
     @Test
     void authenticationIsNotEnabledWhileNoAdministratorCouldLogIn() {
-        assertThat(code(jsonRequest().body("{\"name\":\"root\",\"password\":\"\"}").post(AUTH + "/users")))
+        assertThat(code(jsonRequest()
+                        .body("{\"name\":\"root\",\"password\":\"\"}")
+                        .post(AUTH + "/users")))
                 .isEqualTo("bad_request");
         done(jsonRequest().body("{\"name\":\"root\"}").post(AUTH + "/users"));
         done(jsonRequest().put(AUTH + "/users/root/roles/root"));
@@ -205,7 +207,10 @@ class AuthResourcesTest extends HttpTestBase {
         done(jsonRequest().body("{\"name\":\"alice\",\"password\":\"wonder\"}").post(AUTH + "/users"));
         done(jsonRequest().put(AUTH + "/users/alice/roles/root"));
         done(jsonRequest().post(AUTH + "/enable"));
-        assertThat(request().header(basic("alice", "wonder")).delete(AUTH + "/users/alice").asString())
+        assertThat(request()
+                        .header(basic("alice", "wonder"))
+                        .delete(AUTH + "/users/alice")
+                        .asString())
                 .contains("no administrator could log in");
     }
 

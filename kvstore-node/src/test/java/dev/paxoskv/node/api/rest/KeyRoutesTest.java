@@ -83,7 +83,12 @@ class KeyRoutesTest extends HttpTestBase {
     }
 
     private void assertRejected(String coding, byte[] sent, int status) {
-        request().header("Content-Encoding", coding).body(sent).put(KV + "b").then().statusCode(status);
+        request()
+                .header("Content-Encoding", coding)
+                .body(sent)
+                .put(KV + "b")
+                .then()
+                .statusCode(status);
         request().get(KV + "b").then().statusCode(404);
     }
 

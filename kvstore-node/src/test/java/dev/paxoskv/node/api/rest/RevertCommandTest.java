@@ -178,7 +178,8 @@ class RevertCommandTest extends HttpTestBase {
         Path work = directory.resolve("$(date)");
         String errors = paxoskv("revert --undo 5 --yes --work-dir " + work).errors();
         Path plan = Objects.requireNonNull(work.toFile().listFiles())[0].toPath();
-        assertThat(errors).contains("continue with: paxoskv revert --resume '" + plan + "'", "run: paxoskv revert --resume '");
+        assertThat(errors)
+                .contains("continue with: paxoskv revert --resume '" + plan + "'", "run: paxoskv revert --resume '");
         done("quota remove app/");
 
         assertThat(incomplete("revert --resume " + plan)).isEqualTo("reverted 2 keys\n");

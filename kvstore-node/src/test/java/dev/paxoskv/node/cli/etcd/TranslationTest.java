@@ -183,7 +183,8 @@ class TranslationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--initial-cluster=default=http://[fd00::1]:2380", "--initial-advertise-peer-urls=http://[fd00::1]:2380"})
+    @CsvSource({"--initial-cluster=default=http://[fd00::1]:2380", "--initial-advertise-peer-urls=http://[fd00::1]:2380"
+    })
     void aSoleFounderWaitsForItsOldCluster(String line) {
         assertThat(Translated.of(line).config().foundingDelay()).hasSeconds(3);
     }

@@ -63,7 +63,8 @@ class NodeCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"${HOME}", "a$$b"})
-    void anUnexpandedVariableFoundsNoStoreUnlessItsDirectoryExists(String name, @TempDir Path parent) throws IOException {
+    void anUnexpandedVariableFoundsNoStoreUnlessItsDirectoryExists(String name, @TempDir Path parent)
+            throws IOException {
         Path directory = parent.resolve(name);
         String[] start = {"node", "--data", directory.toString(), "--cluster", "missing.json"};
         try {

@@ -267,7 +267,8 @@ class SnapshotCommandsTest {
                 .isGreaterThan(1_000_000_000);
         assertThat(founded.path("keys").asText()).isEqualTo("114");
         assertThat(founded.path("from_etcd")).isEqualTo(status);
-        assertThat(restore(file, directory.resolve("other"), "--bump-revision=0").text())
+        assertThat(restore(file, directory.resolve("other"), "--bump-revision=0")
+                        .text())
                 .contains(" at revision 13, ", "data of etcd", "Authentication is enabled");
     }
 
@@ -434,7 +435,8 @@ class SnapshotCommandsTest {
         new HistoryFile(data).write(StandingCodec.encode(member, standing.state()));
         List<String> readmit = List.of("readmit", "--data-dir", data.toString());
 
-        List<String> inspect = List.of("recover", "--dry-run", "--assume-stopped", "-ojson", "--data-dir", data.toString());
+        List<String> inspect =
+                List.of("recover", "--dry-run", "--assume-stopped", "-ojson", "--data-dir", data.toString());
         assertThat(json(run(inspect)).required("rolled_back").asBoolean()).isTrue();
         assertThat(run(List.of("recover", "--dry-run", "--data-dir=" + data)).text())
                 .contains("was rolled back");

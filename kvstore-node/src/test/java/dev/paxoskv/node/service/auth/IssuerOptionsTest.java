@@ -18,6 +18,7 @@ class IssuerOptionsTest {
     }
 
     private static IssuerOptions options(String userPrefix, @Nullable String groupsClaim, String groupsPrefix) {
-        return new IssuerOptions("https://issuer", "kv", "sub", userPrefix, groupsClaim, groupsPrefix, null, null, null);
+        return new IssuerOptions(
+                "https://issuer", "kv", "sub", userPrefix, groupsClaim, groupsPrefix, null, null, null);
     }
 }

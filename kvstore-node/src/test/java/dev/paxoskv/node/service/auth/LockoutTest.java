@@ -33,11 +33,14 @@ class LockoutTest {
 
     @Test
     void enablingNeedsAnAdministratorWhoCanLogIn() {
-        assertThat(locksOut(ENABLE)).as("the state machine names the missing user").isFalse();
+        assertThat(locksOut(ENABLE))
+                .as("the state machine names the missing user")
+                .isFalse();
         addAdministrator("root", NO_PASSWORD);
         write(new AddUser("alice", password));
         assertThat(locksOut(ENABLE)).isTrue();
-        assertThat(new Lockout(authenticator, true).follows(ENABLE, store.auth())).isFalse();
+        assertThat(new Lockout(authenticator, true).follows(ENABLE, store.auth()))
+                .isFalse();
         write(new GrantRole("alice", "root"));
         assertThat(locksOut(ENABLE)).isFalse();
     }
@@ -47,9 +50,11 @@ class LockoutTest {
         addAdministrator("root", NO_PASSWORD);
         try (TestIssuer issuer = new TestIssuer();
                 Authenticator withIssuer = new Authenticator(store, 10, () -> 0, List.of(issuer.options()))) {
-            assertThat(new Lockout(withIssuer, false).follows(ENABLE, store.auth())).isTrue();
+            assertThat(new Lockout(withIssuer, false).follows(ENABLE, store.auth()))
+                    .isTrue();
             addAdministrator("oidc:alice", NO_PASSWORD);
-            assertThat(new Lockout(withIssuer, false).follows(ENABLE, store.auth())).isFalse();
+            assertThat(new Lockout(withIssuer, false).follows(ENABLE, store.auth()))
+                    .isFalse();
         }
     }
 

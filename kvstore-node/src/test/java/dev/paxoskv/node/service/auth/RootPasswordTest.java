@@ -143,8 +143,7 @@ class RootPasswordTest {
 
     @Test
     void theSettingClosesTheNodeAndNeedsAUsableFile() throws IOException {
-        assertThat(configWith(file("a", "secret")).tokens().requiredLogin())
-                .isEqualTo(RequiredLogin.BY_PASSWORD_FILE);
+        assertThat(configWith(file("a", "secret")).tokens().requiredLogin()).isEqualTo(RequiredLogin.BY_PASSWORD_FILE);
         assertThatThrownBy(() -> configWith(file("a", ""))).hasMessageContaining("on one line");
     }
 
@@ -182,7 +181,12 @@ class RootPasswordTest {
 
     private RootPassword start(String name, String password) throws IOException {
         RootPassword member = new RootPassword(
-                store, file(name, password), saved(name), passwords, warnings::add, isStale -> stale.put(name, isStale));
+                store,
+                file(name, password),
+                saved(name),
+                passwords,
+                warnings::add,
+                isStale -> stale.put(name, isStale));
         member.check();
         return member;
     }

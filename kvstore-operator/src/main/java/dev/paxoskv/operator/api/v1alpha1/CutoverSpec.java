@@ -31,6 +31,7 @@ public record CutoverSpec(
                 + " its alarm, its last writes are lost.")
         @Nullable Boolean assumeFenced,
 
-        @JsonPropertyDescription("Cut over although a member seems to reject etcd's clients, or has lower request limits"
-                + " than they have used. If the clients do fail, they can write to neither store.")
+        @JsonPropertyDescription(
+                "Cut over although a member seems to reject etcd's clients, or has lower request limits"
+                        + " than they have used. If the clients do fail, they can write to neither store.")
         @Nullable Boolean assumeClientsWork) {}

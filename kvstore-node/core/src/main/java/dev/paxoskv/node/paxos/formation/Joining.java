@@ -137,7 +137,8 @@ final class Joining {
     }
 
     private String addCommand() {
-        return "paxoskv member add " + ShellWord.of(ListedPeer.withHost(plan.own().http(), "HOST"));
+        return "paxoskv member add "
+                + ShellWord.of(ListedPeer.withHost(plan.own().http(), "HOST"));
     }
 
     private String otherName(ClusterId cluster, Member listed) {

@@ -86,8 +86,8 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return none(
                 421,
                 "unknown_host",
-                "unknown host name " + host
-                        + "; use the address of this node, or add the name to the setting paxoskv." + setting);
+                "unknown host name " + host + "; use the address of this node, or add the name to the setting paxoskv."
+                        + setting);
     }
 
     /** The answer depends on whether authentication is enabled, which a node knows only while it serves. */

@@ -172,12 +172,11 @@ final class HttpConnection implements Closeable, HttpBody.Connection {
         out.write(bytes, 0, first);
         for (int start = first; start < bytes.length; start += PART_BYTES) {
             CompletableFuture<Void> taken = new CompletableFuture<>();
-            var _ = taken.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .whenComplete((nothing, late) -> {
-                        if (late != null) {
-                            close(transport);
-                        }
-                    });
+            var _ = taken.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).whenComplete((nothing, late) -> {
+                if (late != null) {
+                    close(transport);
+                }
+            });
             out.write(bytes, start, Math.min(PART_BYTES, bytes.length - start));
             taken.complete(null);
         }
