@@ -167,7 +167,7 @@ public final class LoadedSnapshot implements Backup, AutoCloseable {
         if (point instanceof PointInTime.Time(Instant time) && time.toEpochMilli() < label.takenMillis()) {
             view.times().around(time.toEpochMilli()).ifPresent(period -> {
                 throw new UnreachablePointException(
-                        "the state at " + name + " is unknown, because " + period.explanation());
+                        "the state at " + name + " is unknown, because " + period.explanation(Instant::ofEpochMilli));
             });
         }
         return new PastKeys(view, revision, () -> {});

@@ -85,7 +85,8 @@ public final class PointsInTime {
         long revision = revisionAt(view, time, clock);
         view.times().around(time.toEpochMilli()).ifPresent(period -> {
             throw new TimeException(
-                    Kind.UNKNOWN, "the state at " + time + " is unknown, because " + period.explanation());
+                    Kind.UNKNOWN,
+                    "the state at " + time + " is unknown, because " + period.explanation(Instant::ofEpochMilli));
         });
         return revision;
     }

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.statemachine;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -89,10 +89,14 @@ public final class RevisionTimes {
 
     /** The revisions after {@code before} up to {@code last}, of which only the first and the last time are known. */
     public record Period(long before, long last, long fromMillis, long toMillis) {
-        /** Says why a time in this period has no state, and what to use instead. */
-        public String explanation() {
+        /**
+         * Says why a time in this period has no state, and what to use instead.
+         *
+         * @param readable turns milliseconds into a time for people
+         */
+        public String explanation(LongFunction<?> readable) {
             return "revisions " + (before + 1) + " to " + last + " were written between "
-                    + Instant.ofEpochMilli(fromMillis) + " and " + Instant.ofEpochMilli(toMillis)
+                    + readable.apply(fromMillis) + " and " + readable.apply(toMillis)
                     + ", and their exact times are not kept; give revision " + before
                     + " for the state before them, or revision " + last + " for the state after them";
         }
