@@ -73,7 +73,7 @@ class NodeCommandTest {
             assertThat(refused.errors()).contains("expands no variables");
 
             Files.createDirectory(directory);
-            assertThat(CommandLineRun.of(start).errors()).contains("missing.json");
+            assertThat(CommandLineRun.of(start).errors()).contains("a cluster file needs the index");
         } finally {
             System.clearProperty("paxoskv.data");
             System.clearProperty("paxoskv.cluster-file");
