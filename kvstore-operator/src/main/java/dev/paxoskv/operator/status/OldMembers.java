@@ -21,12 +21,14 @@ final class OldMembers {
     private static final int THIRD_RELEASE = 11;
     private static final int FOURTH_RELEASE = 14;
     private static final int FIFTH_RELEASE = 15;
-    private static final int AFTER_FIFTH_RELEASE = Integer.MAX_VALUE;
 
-    /** The minor version of this build. It has no setting that release 0.4 lacks. */
+    /** A release after 0.3 counts as this level plus its minor version. */
+    private static final int LATER = 1000;
+
+    /** The minor version of this build. */
     static final int OWN_MINOR = 5;
 
-    /** The levels of the releases that {@link MemberSettings} names. Later releases count as current. */
+    /** The levels of the releases up to 0.3, by their names in {@link MemberSettings}. */
     private static final Map<String, Integer> LEVELS = Map.of(
             "0.1-a", 0, "0.1-b", SECOND_RELEASE, "0.1-c", THIRD_RELEASE, "0.2", FOURTH_RELEASE, "0.3", FIFTH_RELEASE);
 
@@ -41,20 +43,22 @@ final class OldMembers {
                 .filter(member -> member.ready() && member.version().startsWith("0.1."))
                 .mapToInt(AdminWire.Status::featureLevel)
                 .max();
-        int minor = IntStream.range(1, OWN_MINOR)
+        int minor = IntStream.rangeClosed(1, OWN_MINOR)
                 .filter(older -> members.stream()
                         .anyMatch(member -> member.ready() && member.version().startsWith("0." + older + ".")))
                 .findFirst()
-                .orElse(OWN_MINOR);
-        int oldest = minor > 3 ? AFTER_FIFTH_RELEASE : level.orElse(minor == 2 ? FOURTH_RELEASE : FIFTH_RELEASE);
-        List<String> ignored = Stream.concat(settings(spec), config(spec))
+                .orElse(OWN_MINOR + 1);
+        int oldest = minor > 3 ? LATER + minor : level.orElse(minor == 2 ? FOURTH_RELEASE : FIFTH_RELEASE);
+        List<Setting> ignored = Stream.concat(settings(spec), config(spec))
                 .filter(setting -> setting.isUsed() && oldest < setting.level())
-                .map(setting -> "spec." + setting.name())
                 .toList();
+        int needed =
+                ignored.stream().mapToInt(setting -> setting.level() - LATER).reduce(OWN_MINOR, Math::max);
+        String names = ignored.stream().map(setting -> "spec." + setting.name()).collect(Collectors.joining(", "));
         return ignored.isEmpty()
                 ? Optional.empty()
-                : Optional.of("members are too old to obey " + String.join(", ", ignored) + ": set spec.version to "
-                        + IntStream.rangeClosed(minor + 1, OWN_MINOR)
+                : Optional.of("members are too old to obey " + names + ": set spec.version to "
+                        + IntStream.rangeClosed(minor + 1, needed)
                                 .mapToObj(next -> "0." + next + ".x")
                                 .collect(Collectors.joining(", and then to ")));
     }
@@ -83,8 +87,13 @@ final class OldMembers {
         return Objects.requireNonNullElse(spec.config(), Map.<String, String>of()).keySet().stream()
                 .sorted()
                 .flatMap(key -> MemberSettings.find(key).stream()
-                        .map(known -> LEVELS.getOrDefault(known.release(), AFTER_FIFTH_RELEASE))
+                        .map(known -> levelOf(known.release()))
                         .map(level -> new Setting("config." + key, level, true)));
+    }
+
+    private static int levelOf(String release) {
+        return Objects.requireNonNullElseGet(
+                LEVELS.get(release), () -> LATER + Integer.parseInt(release.substring("0.".length())));
     }
 
     private static Stream<Setting> settings(TlsSpec tls) {

@@ -84,6 +84,16 @@ class OldMembersTest {
     }
 
     @Test
+    void advisesTheReleaseThatHasASetting() {
+        PaxosKVClusterSpec spec =
+                Serialization.unmarshal("---\nconfig: {grpc-gateway: 'false'}", PaxosKVClusterSpec.class);
+        assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, "0.5.0", 17))))
+                .contains("members are too old to obey spec.config.grpc-gateway: set spec.version to 0.6.x");
+        assertThat(OldMembers.warning(spec, List.of(Answers.status("a", "c", true, 1, "0.6.0", 17))))
+                .isEmpty();
+    }
+
+    @Test
     void advisesEachMinorVersionUpToThatOfThisBuild() {
         assertThat(BuildVersion.VERSION).as("OldMembers.OWN_MINOR").startsWith("0." + OldMembers.OWN_MINOR + ".");
         PaxosKVClusterSpec spec =
