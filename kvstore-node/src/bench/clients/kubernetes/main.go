@@ -53,6 +53,7 @@ func open(endpoints []string) (storage.Interface, func(), error) {
 		*config.ForResource(schema.GroupResource{Resource: "pods"}),
 		func() runtime.Object { return &example.Pod{} },
 		func() runtime.Object { return &example.PodList{} },
+		nil, // only watches without previous values derive names from keys
 		prefix)
 }
 
