@@ -38,7 +38,14 @@ await_ready() {
 
 # Waits until the last background job has started a node or a local cluster. Its output is in the given file.
 await_node() {
-  until grep --quiet --no-messages ') started in \|Stop with Ctrl-C' "$1"; do
+  await_line "$1" ') started in \|Stop with Ctrl-C'
+  if grep --quiet 'before it founds one' "$1"; then
+    await_line "$1" 'is the leader'
+  fi
+}
+
+await_line() {
+  until grep --quiet --no-messages "$2" "$1"; do
     if ! kill -0 $! 2> /dev/null; then
       cat "$1"
       echo "the node has ended"

@@ -141,6 +141,9 @@ final class ClusterMember implements RenewalBackup {
             return running(runner.introduce(asker));
         });
         if (membership.isEmpty() && config.foundingDelay().isPositive()) {
+            LOG.infof(
+                    "%s: has no data, and listens %d ms for an existing cluster before it founds one",
+                    config.name(), config.foundingDelay().toMillis());
             endpoint.reportForeignCallers((address, _) -> runner.calledBy(address));
         }
         metrics.exclusion(() -> Optional.ofNullable(service.exclusion()));
