@@ -18,6 +18,7 @@ import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.executable.NativeLauncher;
 import dev.paxoskv.node.follow.FollowException;
 import dev.paxoskv.node.memory.Build;
+import dev.paxoskv.node.proxy.ForwardProxy;
 import dev.paxoskv.node.restclient.OperationFailure;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -82,6 +83,7 @@ public final class PaxosKv {
     PaxosKv() {}
 
     public static void main(String... args) {
+        ForwardProxy.allowLogins();
         Console console = Console.ofProcess();
         int exitCode = Build.current() == Build.NATIVE ? runNative(console, args) : run(console, args);
         if (console.out().checkError() && exitCode == ExitCode.OK) {

@@ -62,7 +62,7 @@ final class PackageTable {
                             "storage",
                             "snapshot",
                             "codec")),
-            entry("archive.s3", Set.of("archive", "tls")),
+            entry("archive.s3", Set.of("archive", "proxy", "tls")),
             entry("archive.encryption", Set.of("input")),
             entry("archive.location", Set.of("archive", "archive.s3", "archive.encryption", "storage", "snapshot")),
             entry("etcdclient", Set.of("input", "network", "tls", "host")),
@@ -116,6 +116,7 @@ final class PackageTable {
             entry("kubernetes", Set.of("input")),
             entry("input", Set.of()),
             entry("host", Set.of()),
+            entry("proxy", Set.of()),
             entry("memory", Set.of("host")),
             entry("executable", Set.of("memory")),
             entry("tls", Set.of("network", "scope")),
@@ -181,7 +182,9 @@ final class PackageTable {
             entry("service.lock", Set.of("statemachine", "watch", "replica")),
             // only to create files that other users cannot read
             entry("service.audit", Set.of("storage")),
-            entry("service.auth", Set.of("input", "scope", "memory", "statemachine", "storage", "replica", "tls")),
+            entry(
+                    "service.auth",
+                    Set.of("input", "proxy", "scope", "memory", "statemachine", "storage", "replica", "tls")),
             entry(
                     "service",
                     Set.of(
@@ -307,6 +310,7 @@ final class PackageTable {
                     Set.of(
                             "shell",
                             "executable",
+                            "proxy",
                             "kubernetes",
                             "memory",
                             "input",
@@ -388,6 +392,7 @@ final class PackageTable {
                             "input",
                             "service.auth",
                             "archive.encryption",
+                            "proxy",
                             "cli")),
             entry(
                     "dev.paxoskv.client.internal.retry.",

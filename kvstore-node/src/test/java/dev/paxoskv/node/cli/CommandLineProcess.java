@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.storage.mvstore.ChildJvm;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -17,5 +18,16 @@ public final class CommandLineProcess {
                 List.of(),
                 PaxosKv.class,
                 arguments));
+    }
+
+    /** The same for commands that need more than the client, such as those for snapshots. It starts more slowly. */
+    public static ProcessBuilder withAllLibraries(String... arguments) {
+        return withAllLibraries(List.of(), PaxosKv.class, arguments);
+    }
+
+    public static ProcessBuilder withAllLibraries(List<String> options, Class<?> main, String... arguments) {
+        List<String> command = new ArrayList<>(ChildJvm.command(List.of(), options, main, arguments));
+        command.set(command.indexOf("-cp") + 1, System.getProperty("java.class.path"));
+        return new ProcessBuilder(command);
     }
 }

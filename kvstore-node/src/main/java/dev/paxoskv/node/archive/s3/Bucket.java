@@ -27,7 +27,6 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
@@ -37,8 +36,6 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
  * {@code ~/.aws}, or the identity of the workload.
  */
 public final class Bucket implements AutoCloseable {
-    private static final Duration SILENCE = Duration.ofSeconds(60);
-
     private static final int NOT_FOUND = 404;
     private static final Set<Integer> TRANSIENT = Set.of(408, 429, 500, 502, 503, 504);
 
@@ -65,7 +62,9 @@ public final class Bucket implements AutoCloseable {
     }
 
     public static Bucket open(String name) {
-        return new Bucket(name, BucketOptions.current(), Attempts.USUAL);
+        BucketOptions options = BucketOptions.current();
+        LoginClients.configure(options);
+        return new Bucket(name, options, Attempts.USUAL);
     }
 
     /** Whether a failure is the answer of S3 to wrong or expired credentials. */
@@ -85,13 +84,8 @@ public final class Bucket implements AutoCloseable {
     }
 
     private static S3Client client(BucketOptions options, boolean pathStyle, BucketCredentials credentials) {
-        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(SILENCE);
-        if (options.authorities() != null) {
-            TrustManager[] trust = trust(options.authorities());
-            http.tlsTrustManagersProvider(() -> trust);
-        }
         S3ClientBuilder builder = S3Client.builder()
-                .httpClientBuilder(http)
+                .httpClient(new BucketHttp(options.authorities(), System.getenv()))
                 .overrideConfiguration(settings -> settings.addExecutionInterceptor(new CutHeaders())
                         .addExecutionInterceptor(new DeniedOperation()))
                 .credentialsProvider(credentials)
@@ -166,7 +160,8 @@ public final class Bucket implements AutoCloseable {
                     : ": " + e.awsErrorDetails().errorMessage();
             throw new IOException("S3 responded with status " + e.statusCode() + reason, e);
         } catch (SdkException e) {
-            String advice = e.getCause() instanceof SSLHandshakeException
+            Throwable cause = e.getCause() instanceof BucketHttp.ProxyFailure proxy ? proxy.getCause() : e.getCause();
+            String advice = cause instanceof SSLHandshakeException
                     ? "; if the service has a private CA, set AWS_CA_BUNDLE to its PEM file"
                     : "";
             throw new IOException("S3 request failed: " + e.getMessage() + advice, e);
@@ -211,12 +206,13 @@ public final class Bucket implements AutoCloseable {
         return true;
     }
 
-    /** A service that was never reached probably has another address or CA, which users should learn at once. */
+    /** A service that was never reached probably has another address, CA or proxy, which users should learn at once. */
     private boolean isTransient(Throwable failure) {
         return switch (failure) {
             case AwsServiceException answer -> TRANSIENT.contains(answer.statusCode());
             case FileSystemException _ -> false;
-            case ConnectException _, UnknownHostException _, SSLHandshakeException _ -> hasWorked;
+            case ConnectException _, UnknownHostException _, SSLHandshakeException _, BucketHttp.ProxyFailure _ ->
+                hasWorked;
             case IOException _, XMLStreamException _ -> true;
             default -> failure.getCause() != null && isTransient(failure.getCause());
         };

@@ -8,6 +8,10 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 
 /** The credentials that the SDK finds. It reads their files only once, so this starts a new search on demand. Thread-safe. */
 final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
+    /** The SDK's own message asks for a module on the class path. */
+    private static final String AWS_LOGIN = "a profile of 'aws login' (login_session) is not supported; use another"
+            + " profile with 'credential_process = aws configure export-credentials --profile NAME --format process'";
+
     private @Nullable DefaultCredentialsProvider found;
 
     @Override
@@ -16,7 +20,8 @@ final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
             return provider().resolveCredentials();
         } catch (RuntimeException missing) { // for example, while a file is being replaced
             forget();
-            throw SdkClientException.create(missing.getMessage());
+            String reason = String.valueOf(missing.getMessage());
+            throw SdkClientException.create(reason.contains("login_session") ? AWS_LOGIN : reason);
         }
     }
 

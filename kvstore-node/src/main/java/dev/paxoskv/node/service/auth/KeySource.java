@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.client.internal.input.TextReader;
+import dev.paxoskv.node.proxy.ForwardProxy;
 import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,6 +35,7 @@ final class KeySource {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_REDIRECTS = 5;
+    private static final int PROXY_LOGIN_REQUIRED = 407;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final IssuerOptions options;
@@ -129,19 +130,38 @@ final class KeySource {
 
     /** A proxy often cannot reach an issuer in the local network, so a direct connection is the second choice. */
     private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
-        Optional<InetSocketAddress> proxy = HttpsProxy.of(request.uri(), environment);
-        if (proxy.isEmpty()) {
-            return send(request, client());
+        String ofProxy = "";
+        try {
+            // plain HTTP is trusted only because it stays on this machine
+            Optional<ForwardProxy> proxy = "https".equals(request.uri().getScheme())
+                    ? ForwardProxy.of(request.uri(), environment)
+                    : Optional.empty();
+            if (proxy.isPresent()) {
+                return sendThrough(proxy.get(), request);
+            }
+        } catch (IOException failed) {
+            ofProxy = "; " + failed.getMessage();
         }
         try {
-            return send(request, client().proxy(ProxySelector.of(proxy.get())));
-        } catch (IOException throughProxy) {
-            try {
-                return send(request, client());
-            } catch (IOException direct) {
-                throw new IOException(
-                        direct.getMessage() + "; through HTTPS_PROXY: " + throughProxy.getMessage(), direct);
+            return send(request, client());
+        } catch (IOException direct) {
+            throw new IOException(direct.getMessage() + ofProxy, direct);
+        }
+    }
+
+    /** The client gives the headers for a proxy only to the proxy. */
+    private HttpResponse<byte[]> sendThrough(ForwardProxy proxy, HttpRequest request)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder withLogin = HttpRequest.newBuilder(request, (_, _) -> true);
+        proxy.authorization().ifPresent(login -> withLogin.header("Proxy-Authorization", login));
+        try {
+            HttpResponse<byte[]> response = send(withLogin.build(), client().proxy(ProxySelector.of(proxy.address())));
+            if (response.statusCode() == PROXY_LOGIN_REQUIRED) {
+                throw new IOException("it requires a valid login (HTTP 407)");
             }
+            return response;
+        } catch (IOException failed) {
+            throw new IOException("through " + proxy + ": " + failed.getMessage(), failed);
         }
     }
 

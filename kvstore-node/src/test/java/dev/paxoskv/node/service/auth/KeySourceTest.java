@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.paxoskv.node.cli.CommandLineProcess;
+import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.proxy.ForwardProxy;
+import dev.paxoskv.node.proxy.TunnelProxy;
+import dev.paxoskv.node.tls.TestCertificates;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -122,7 +127,7 @@ class KeySourceTest {
             firstLine = new FutureTask<>(() -> rejectAll(server));
             Thread.ofVirtual().start(firstLine);
             KeySource source = source("https://" + address + "/keys", null, Map.of("https_proxy", address));
-            assertThatThrownBy(source::read).hasMessageContaining("; through HTTPS_PROXY: ");
+            assertThatThrownBy(source::read).hasMessageContaining("; through the proxy " + address + " of https_proxy: ");
         }
         assertThat(firstLine.get()).isEqualTo("CONNECT " + address + " HTTP/1.1");
     }
@@ -144,16 +149,43 @@ class KeySourceTest {
     }
 
     @Test
-    void noProxyExemptsHostsAndTheirSubdomains() {
-        Map<String, String> environment =
-                Map.of("HTTPS_PROXY", "http://127.0.0.1:3128", "NO_PROXY", "example.org, .svc");
-        for (String direct : List.of("https://example.org", "https://a.example.org", "https://a.svc", "http://b")) {
-            assertThat(HttpsProxy.of(URI.create(direct), environment))
-                    .as(direct)
-                    .isEmpty();
+    void plainHttpNeverPassesAProxy() throws Exception {
+        try (TestIssuer issuer = new TestIssuer()) {
+            Map<String, String> environment = Map.of("all_proxy", redirectingTo("/").replace("/keys", ""));
+            assertThat(source(issuer.url() + "/keys", null, environment).read()).containsKey("keys");
         }
-        assertThat(HttpsProxy.of(URI.create("https://otherexample.org"), environment))
-                .map(InetSocketAddress::getPort)
-                .hasValue(3128);
+        assertThat(authorizations).as("the requests to the proxy").isEmpty();
+    }
+
+    @Test
+    void onlyTheProxyGetsItsLogin() throws Exception {
+        try (TestIssuer issuer = new TestIssuer();
+                TunnelProxy proxy = new TunnelProxy(URI.create(issuer.url()).getPort())) {
+            ProcessBuilder process = CommandLineProcess.withAllLibraries(
+                    List.of(),
+                    Reader.class,
+                    issuer.url().replace("http:", "https:") + "/keys",
+                    TestCertificates.NODE.authority().toString(),
+                    TunnelProxy.LOGIN + "@" + proxy.address());
+
+            CommandLineRun run = CommandLineRun.ofProcess(process, new byte[0]);
+
+            assertThat(run.text()).as(run.errors()).contains("[keys]");
+            assertThat(proxy.forwarded).singleElement().asString().doesNotContainIgnoringCase("Proxy-Authorization");
+        }
+    }
+
+    /** Runs in its own process, because the HTTP client of the tests has already decided against logins. */
+    static final class Reader {
+        private Reader() {}
+
+        public static void main(String[] arguments) throws Exception {
+            ForwardProxy.allowLogins();
+            String url = arguments[0];
+            IssuerOptions options = new IssuerOptions(url, "kv", "sub", "", null, "", url, Path.of(arguments[1]), null);
+            System.out.println(new KeySource(options, Map.of("HTTPS_PROXY", arguments[2]))
+                    .read()
+                    .keySet());
+        }
     }
 }
