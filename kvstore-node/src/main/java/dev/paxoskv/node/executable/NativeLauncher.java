@@ -1,6 +1,7 @@
 package dev.paxoskv.node.executable;
 
 import dev.paxoskv.node.memory.ContainerLimits;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,10 @@ public final class NativeLauncher {
             emptyReadyFile(environment.getOrDefault("PAXOSKV_READY_FILE", ""));
         } else if ("?".equals(System.getProperty("user.home"))) { // the user is not in /etc/passwd
             options.suggest("user.home", environment.getOrDefault("HOME", "?"));
+        }
+        File temporary = new File(environment.getOrDefault("TMPDIR", ""));
+        if (temporary.isAbsolute() && temporary.isDirectory() && temporary.canWrite()) {
+            options.suggest("java.io.tmpdir", temporary);
         }
         options.properties.forEach(System::setProperty);
         Security.setProperty("networkaddress.cache.negative.ttl", "1");

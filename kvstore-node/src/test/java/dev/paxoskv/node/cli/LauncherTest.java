@@ -73,6 +73,7 @@ class LauncherTest {
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).directory(copy.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("PAXOSKV_"));
+        builder.environment().remove("TMPDIR");
         builder.environment().put("JAVA_HOME", copy.resolve("jdk").toString());
         builder.environment().putAll(environment);
         Process process = builder.redirectErrorStream(true)
@@ -88,6 +89,20 @@ class LauncherTest {
         Run run = launch(environment, copy.resolve(ENTRY_POINT), arguments);
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         return run.lines();
+    }
+
+    @Test
+    void theJvmGetsAUsableTmpdirBeforeTheOptionsOfTheUser() throws Exception {
+        Path usable = Files.createDirectory(copy.resolve("with space"));
+        Path script = copy.resolve(ENTRY_POINT);
+        String own = "-Djava.io.tmpdir=/own";
+
+        assertThat(launch(Map.of("TMPDIR", usable.toString(), "PAXOSKV_JAVA_OPTS", own), script, "version")
+                        .lines())
+                .containsSubsequence("-Djava.io.tmpdir=" + usable, own);
+        assertThat(launch(Map.of("TMPDIR", usable + "/missing"), script, "version")
+                        .lines())
+                .noneMatch(option -> option.isEmpty() || option.contains("tmpdir"));
     }
 
     @Test

@@ -10,8 +10,8 @@ public final class WorkDirectory {
     @Option(
             names = "--work-dir",
             paramLabel = "DIR",
-            description =
-                    "The directory for a temporary copy of the store (default: the system's temporary" + " directory).")
+            description = "The directory for a temporary copy of the store (default: $TMPDIR if it is writable, or else"
+                    + " the system's temporary directory).")
     private @Nullable Path directory;
 
     /** Returns the directory, which may not exist yet. */
