@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot that is being written. Readers see it only when it is complete. Closing it before that discards it. */
+/** A snapshot that is being written. Closing it before it is complete discards it, except what a pipe has passed on. */
 public abstract class SnapshotOutput extends OutputStream {
 
     /**
@@ -14,6 +14,11 @@ public abstract class SnapshotOutput extends OutputStream {
      */
     public interface Check {
         void of(InputStream written) throws IOException;
+    }
+
+    /** Whether {@link #restart} is possible. It is not after a pipe has passed bytes on. */
+    public boolean canRestart() {
+        return true;
     }
 
     /** Discards the bytes written so far, and starts again. */

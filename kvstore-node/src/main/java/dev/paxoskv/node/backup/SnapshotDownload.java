@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 /**
  * Downloads a snapshot from the first of several endpoints that delivers it completely. After a failed transfer, the
  * download starts again at the next endpoint, whose snapshot is a different one. After a broken connection, all endpoints
- * get further attempts. Used by one thread.
+ * get further attempts. A pipe gets only one transfer. Used by one thread.
  */
 public final class SnapshotDownload {
     private static final int BUFFER_BYTES = 1 << 20;
@@ -75,6 +75,7 @@ public final class SnapshotDownload {
                         return fetch(http, endpoint);
                     } catch (Broken reason) {
                         rejections.add(endpoint + ": " + reason.getMessage());
+                        requireRestart(rejections);
                     }
                 }
                 if (!connectionBroke || !rounds.mayRetry()) {
@@ -87,6 +88,15 @@ public final class SnapshotDownload {
             } while (rounds.pause());
         }
         throw new InterruptedIOException("the download was interrupted");
+    }
+
+    private void requireRestart(Set<String> rejections) {
+        if (!out.canRestart()) {
+            throw new OperationFailure(
+                    Kind.UNAVAILABLE,
+                    "the reader of the output has an incomplete or damaged snapshot; discard it, and run the command"
+                            + " again\n  " + String.join("\n  ", rejections));
+        }
     }
 
     private SnapshotFile.Verified fetch(Http http, URI endpoint) throws IOException, Broken {

@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.OutputFailure;
 import dev.paxoskv.node.cli.common.TerminalStream;
 import dev.paxoskv.node.cli.usage.CommandHelp;
@@ -167,6 +168,7 @@ public final class PaxosKv {
         top.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Subcommands::byTask);
         top.setHelpFactory((command, colors) -> new CommandHelp(command, colors, EndpointOptions.class));
         Quantities.register(top);
+        Locations.register(top, console);
         top.setExecutionStrategy(new Execution(console));
         top.setParameterExceptionHandler(new UsageErrors(console));
         top.setExecutionExceptionHandler(failures(console));

@@ -110,7 +110,7 @@ record Retirement(Source source, Supplier<List<Running>> running, Consumer<Strin
         try (FileChannel directory = FileChannel.open(snapshot.toAbsolutePath().resolveSibling("."))) {
             if (!Files.exists(snapshot)) {
                 download(member, snapshot);
-            } else if (!isCurrent(snapshot, member)) {
+            } else if (!Files.isRegularFile(snapshot) || !isCurrent(snapshot, member)) {
                 throw new IOException("it exists, and is no snapshot of the fenced etcd at its last revision");
             }
             directory.force(true);

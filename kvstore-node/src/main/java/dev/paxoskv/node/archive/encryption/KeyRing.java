@@ -12,19 +12,22 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The keys in an identity file of age. The last one encrypts, and all decrypt. Immutable. */
 public final class KeyRing {
     /** No encryption. */
-    public static final KeyRing NONE = new KeyRing(Path.of(""), "", List.of());
+    public static final KeyRing NONE = new KeyRing("", null, "", List.of());
 
-    private static final int MOST_CHARS = 1 << 20;
+    public static final int MOST_CHARS = 1 << 20;
 
-    private final Path file;
+    private final String name;
+    private final @Nullable Path file;
     private final String text;
     private final List<Key> all;
 
-    private KeyRing(Path file, String text, List<Key> all) {
+    private KeyRing(String name, @Nullable Path file, String text, List<Key> all) {
+        this.name = name;
         this.file = file;
         this.text = text;
         this.all = all;
@@ -33,6 +36,11 @@ public final class KeyRing {
     /** Reads a file with at least one key. An error names the file, and never quotes it. */
     public static KeyRing read(Path file) throws IOException {
         return parse(file, textOf(file));
+    }
+
+    /** The same for a text that cannot be read again, such as standard input. */
+    public static KeyRing of(String name, String text) throws IOException {
+        return parse(name, null, text);
     }
 
     private static String textOf(Path file) throws IOException {
@@ -44,6 +52,10 @@ public final class KeyRing {
     }
 
     static KeyRing parse(Path file, String text) throws IOException {
+        return parse(file.toString(), file, text);
+    }
+
+    private static KeyRing parse(String name, @Nullable Path file, String text) throws IOException {
         List<Key> keys = new ArrayList<>();
         List<String> lines = text.lines().map(String::strip).toList();
         for (int i = 0; i < lines.size(); i++) {
@@ -52,20 +64,20 @@ public final class KeyRing {
                     keys.add(new Key(lines.get(i)));
                 }
             } catch (GeneralSecurityException | RuntimeException _) { // their messages may quote the key
-                throw new IOException("invalid key in " + file + ", line " + (i + 1)
+                throw new IOException("invalid key in " + name + ", line " + (i + 1)
                         + ": expected AGE-SECRET-KEY-1... as 'paxoskv snapshot keygen' or age-keygen writes it");
             }
         }
         if (keys.isEmpty()) {
-            throw new IOException(file + " has no key; create a key file with 'paxoskv snapshot keygen'");
+            throw new IOException(name + " has no key; create a key file with 'paxoskv snapshot keygen'");
         }
-        return new KeyRing(file, text, List.copyOf(keys));
+        return new KeyRing(name, file, text, List.copyOf(keys));
     }
 
     /** Returns the keys that the file has now; this instance if it is unchanged, gone, or a pipe. */
     public KeyRing current() throws IOException {
-        String now = isEmpty() || !Files.isRegularFile(file) ? text : textOf(file);
-        return now.equals(text) ? this : parse(file, now);
+        String now = file == null || !Files.isRegularFile(file) ? text : textOf(file);
+        return now.equals(text) ? this : parse(name, file, now);
     }
 
     public boolean isEmpty() {
@@ -82,7 +94,8 @@ public final class KeyRing {
             String identity =
                     new X25519KeyPairGenerator().generateKeyPair().getPrivate().toString();
             String comment = "# key " + new Key(identity).id() + ", created " + now.truncatedTo(ChronoUnit.SECONDS);
-            return parse(file, (isEmpty() ? "" : text.stripTrailing() + "\n") + comment + "\n" + identity + "\n");
+            return parse(
+                    name, file, (isEmpty() ? "" : text.stripTrailing() + "\n") + comment + "\n" + identity + "\n");
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot create a key: " + e.getMessage(), e);
         }
@@ -102,7 +115,7 @@ public final class KeyRing {
     String advice() {
         return isEmpty()
                 ? "name its key file with --encryption-key-file"
-                : "add that key to " + file + ", which has only "
+                : "add that key to " + name + ", which has only "
                         + all.stream().map(Key::id).collect(Collectors.joining(", "));
     }
 }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.archive.location;
 
 import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.archive.ArchiveStore;
+import dev.paxoskv.node.archive.LocationException;
 import dev.paxoskv.node.archive.encryption.KeyRing;
 import dev.paxoskv.node.archive.s3.Bucket;
 import dev.paxoskv.node.archive.s3.BucketObject;
@@ -46,6 +47,25 @@ public sealed interface ArchiveLocation {
         @Override
         public String toString() {
             return directory.toString();
+        }
+    }
+
+    /** The standard streams, which can carry only a snapshot. */
+    record InStream(SnapshotLocation stream) implements ArchiveLocation {
+        @Override
+        public ArchiveStore open() {
+            throw LocationException.ofSetting(
+                    "an archive has many files, so it cannot be -; name a directory or s3://BUCKET/PREFIX");
+        }
+
+        @Override
+        public Optional<SnapshotLocation> snapshot() {
+            return Optional.of(stream);
+        }
+
+        @Override
+        public String toString() {
+            return stream.toString();
         }
     }
 

@@ -30,6 +30,11 @@ final class EncryptedOutput extends SnapshotOutput {
         plain().write(bytes, offset, length);
     }
 
+    @Override
+    public boolean canRestart() {
+        return stored.canRestart();
+    }
+
     /** The new attempt gets a new file key. */
     @Override
     public void restart() throws IOException {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -29,12 +30,20 @@ final class PartFile extends SnapshotOutput {
 
     /** Opens the file; overwrites the rest of an earlier attempt. */
     static PartFile open(Path path, Path name) throws IOException {
-        FileChannel channel = PrivateFiles.open(path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        requireRegular(path);
+        FileChannel channel = PrivateFiles.open(
+                path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
         if (channel.tryLock() == null) {
             channel.close();
             throw new LocationException(path + " is being written by another process");
         }
         return new PartFile(path, name, channel);
+    }
+
+    private static void requireRegular(Path file) throws IOException {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(file + " is not a regular file; move it away");
+        }
     }
 
     @Override
@@ -56,7 +65,7 @@ final class PartFile extends SnapshotOutput {
         return channel.position();
     }
 
-    /** Replaces an existing file. */
+    /** Replaces an existing regular file. */
     @Override
     public void complete(@Nullable Check check) throws IOException {
         channel.force(true);
@@ -65,6 +74,7 @@ final class PartFile extends SnapshotOutput {
                 check.of(written);
             }
         }
+        requireRegular(name);
         Files.move(path, name, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         named = true;
         try (FileChannel directory = FileChannel.open(name.toAbsolutePath().getParent())) {

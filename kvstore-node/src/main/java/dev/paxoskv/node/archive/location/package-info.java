@@ -1,4 +1,4 @@
-/** The locations where commands read and write snapshots: files and objects in S3 buckets. */
+/** The locations where commands read and write snapshots: files, pipes, and objects in S3 buckets. */
 @NullMarked
 package dev.paxoskv.node.archive.location;
 

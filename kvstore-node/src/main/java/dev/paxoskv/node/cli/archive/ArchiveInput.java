@@ -10,7 +10,6 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
 import java.io.BufferedInputStream;
@@ -37,9 +36,8 @@ public final class ArchiveInput {
     @Parameters(
             index = "0",
             paramLabel = "LOCATION",
-            converter = Locations.OfArchive.class,
-            description =
-                    LOCATION + " 'archive log' and 'snapshot get' also read a snapshot: a file, or s3://BUCKET/KEY.")
+            description = LOCATION + " 'archive log' and 'snapshot get' also read a snapshot: a file, s3://BUCKET/KEY,"
+                    + " or - for standard input.")
     private @Nullable ArchiveLocation location;
 
     @Option(

@@ -14,7 +14,6 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.StopRequest;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.config.Address;
@@ -58,7 +57,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(paramLabel = "LOCATION", converter = Locations.OfArchive.class, description = ArchiveInput.LOCATION)
+    @Parameters(paramLabel = "LOCATION", description = ArchiveInput.LOCATION)
     private @Nullable ArchiveLocation location;
 
     @Option(

@@ -2,18 +2,17 @@ package dev.paxoskv.node.cli.common;
 
 import dev.paxoskv.client.internal.input.InvalidTextException;
 import dev.paxoskv.client.internal.input.TextReader;
+import dev.paxoskv.node.archive.SnapshotOutput;
+import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.StringReader;
-import java.io.Writer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -232,7 +231,6 @@ public final class Contexts {
 
     /** Replaces the file as a whole. Another command that changes it at the same time waits. */
     private void change(Consumer<Properties> change) {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
         try {
             PrivateFiles.createDirectories(file.resolveSibling("").toAbsolutePath());
             try (FileChannel lock = PrivateFiles.open(
@@ -241,20 +239,20 @@ public final class Contexts {
                 lock.lock();
                 Properties all = read();
                 change.accept(all);
-                Files.deleteIfExists(next);
-                write(next, all);
-                Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                write(all);
             }
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.ERROR, "cannot write the contexts in " + file + ": " + Causes.of(e));
         }
     }
 
-    private static void write(Path file, Properties all) throws IOException {
-        try (FileChannel channel =
-                        PrivateFiles.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
-                Writer out = Channels.newWriter(channel, StandardCharsets.UTF_8)) {
-            all.store(out, "Contexts of the paxoskv command. Change them with 'paxoskv context'.");
+    private void write(Properties all) throws IOException {
+        try (SnapshotOutput out = SnapshotLocation.of(file).write(false)) {
+            out.restart();
+            all.store(
+                    new OutputStreamWriter(out, StandardCharsets.UTF_8),
+                    "Contexts of the paxoskv command. Change them with 'paxoskv context'.");
+            out.complete(null);
         }
     }
 }

@@ -20,25 +20,32 @@ public final class EncryptionOption {
     @Option(
             names = "--encryption-key-file",
             paramLabel = "FILE",
-            description = "Encrypt and decrypt snapshots and archives with the keys in this file; see 'paxoskv snapshot"
-                    + " keygen'. Default: $PAXOSKV_ENCRYPTION_KEY_FILE.")
-    private @Nullable String file;
+            description = "Encrypt and decrypt snapshots and archives with the keys in this file (- for standard"
+                    + " input); see 'paxoskv snapshot keygen'. Default: $PAXOSKV_ENCRYPTION_KEY_FILE.")
+    private @Nullable TextInput file;
 
     private @Nullable KeyRing keys;
 
     /** Reads the file once, because it may be a pipe. An invalid one ends the command. */
     public KeyRing keys() {
         if (keys == null) {
-            String name = file != null
-                    ? file
-                    : System.getenv().getOrDefault(VARIABLE, "").strip();
             try {
-                keys = file == null && name.isEmpty() ? KeyRing.NONE : KeyRing.read(Path.of(name));
+                keys = read();
             } catch (IOException e) {
                 throw new CommandFailure(ExitCode.USAGE, Causes.of(e));
             }
         }
         return keys;
+    }
+
+    private KeyRing read() throws IOException {
+        if (file == null) {
+            String name = System.getenv().getOrDefault(VARIABLE, "").strip();
+            return name.isEmpty() ? KeyRing.NONE : KeyRing.read(Path.of(name));
+        }
+        return file.isStandardInput()
+                ? KeyRing.of(file.name(), file.read(KeyRing.MOST_CHARS, ExitCode.USAGE))
+                : KeyRing.read(Path.of(file.argument()));
     }
 
     /** The same for a command that writes. It fails if an unusable variable may have been meant to turn encryption on. */

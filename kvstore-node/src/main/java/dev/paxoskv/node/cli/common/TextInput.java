@@ -14,14 +14,14 @@ import java.nio.file.Path;
  * @param argument a path, or {@link #STANDARD_INPUT}
  */
 public record TextInput(Console console, String argument) {
-    public static final String STANDARD_INPUT = "-";
+    public static final String STANDARD_INPUT = Locations.STANDARD;
 
     /** Returns the name for messages. */
     public String name() {
         return isStandardInput() ? "standard input" : argument;
     }
 
-    private boolean isStandardInput() {
+    boolean isStandardInput() {
         return argument.equals(STANDARD_INPUT);
     }
 
@@ -32,7 +32,10 @@ public record TextInput(Console console, String argument) {
 
     /** Opens the bytes. The caller closes the stream. */
     public InputStream bytes() throws IOException {
-        return isStandardInput() ? console.in() : Files.newInputStream(Path.of(argument));
+        if (Locations.isUrl(argument)) {
+            throw new IOException("this argument cannot be a URL; name a file, or - for standard input");
+        }
+        return Locations.file(console, argument).read();
     }
 
     /** Returns the whole text, or fails with this exit code. */

@@ -10,14 +10,16 @@ import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.OutputFile;
 import dev.paxoskv.node.cli.common.ProgressBar;
-import dev.paxoskv.node.input.Causes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,7 +64,7 @@ public final class ExportCommand extends ClientCommand {
             paramLabel = "FILE",
             arity = "0..1",
             description = "The file to create, or an export to replace (default, or '-': standard output).")
-    private @Nullable Path file;
+    private @Nullable OutputFile file;
 
     public ExportCommand(Console console) {
         super(console);
@@ -70,25 +72,25 @@ public final class ExportCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        if (file == null || file.toString().equals("-")) {
+        if (file == null || file.isStandardOutput()) {
             export(console.out());
             return ExitCode.OK;
         }
         long exported;
         try {
-            exported = exportTo(file);
+            exported = exportTo(file.location());
         } catch (IOException e) {
-            throw unwritable(e);
+            throw file.failure(e);
         } catch (UncheckedIOException e) {
-            throw unwritable(Objects.requireNonNull(e.getCause()));
+            throw file.failure(Objects.requireNonNull(e.getCause()));
         }
         console.err().println("exported " + exported + " keys to " + file);
         return ExitCode.OK;
     }
 
-    private long exportTo(Path target) throws IOException {
+    private long exportTo(SnapshotLocation target) throws IOException {
         requireReplaceable(target);
-        try (SnapshotOutput out = SnapshotLocation.of(target).write(false)) {
+        try (SnapshotOutput out = target.write(false)) {
             out.restart();
             OutputStream buffered = new BufferedOutputStream(out, 1 << 16);
             long exported = export(buffered);
@@ -99,16 +101,13 @@ public final class ExportCommand extends ClientCommand {
         }
     }
 
-    private void requireReplaceable(Path target) throws IOException {
-        if (!force && SnapshotLocation.of(target).exists() && !ExportWriter.isEmptyOrExport(target)) {
+    private void requireReplaceable(SnapshotLocation target) throws IOException {
+        Optional<Path> replaced = target.path().filter(Files::isRegularFile);
+        if (!force && replaced.isPresent() && !ExportWriter.isEmptyOrExport(replaced.get())) {
             throw new CommandFailure(
                     ExitCode.ERROR,
                     target + " exists and is not an export; nothing was written. Use --force to replace it");
         }
-    }
-
-    private CommandFailure unwritable(IOException failure) {
-        return new CommandFailure(ExitCode.ERROR, "cannot write " + file + ": " + Causes.of(failure));
     }
 
     /** Returns the number of exported keys. */

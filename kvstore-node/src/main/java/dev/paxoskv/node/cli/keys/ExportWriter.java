@@ -29,11 +29,8 @@ final class ExportWriter {
         this.skipLeased = skipLeased;
     }
 
-    /** Returns whether a file has no content, or ends like an export. */
+    /** Returns whether a regular file has no content, or ends like an export. */
     static boolean isEmptyOrExport(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            return false;
-        }
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(Math.max(0, Files.size(file) - TAIL_BYTES));
             String tail = new String(in.readNBytes(TAIL_BYTES), StandardCharsets.ISO_8859_1);

@@ -12,12 +12,10 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.TextInput;
 import dev.paxoskv.node.cli.usage.Quantities;
-import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -53,7 +51,7 @@ public final class PutCommand extends ClientCommand {
     private @Nullable String value;
 
     @Option(names = "--file", paramLabel = "FILE", description = "Read the value from this file, byte for byte.")
-    private @Nullable Path file;
+    private @Nullable TextInput file;
 
     @ArgGroup(exclusive = true)
     private Condition condition = new Condition();
@@ -98,28 +96,20 @@ public final class PutCommand extends ClientCommand {
             throw new CommandFailure(ExitCode.USAGE, "give the value as an argument or with --file, not both");
         }
         if (file != null) {
-            return file.toString().equals("-") ? standardInput() : fileBytes(file);
+            return bytes(file);
         }
         if (value == null) {
             throw new CommandFailure(
                     ExitCode.USAGE, "the value is missing: give VALUE, '-' for standard input, or --file FILE");
         }
-        return value.equals("-") ? standardInput() : value.getBytes(UTF_8);
+        return value.equals(TextInput.STANDARD_INPUT) ? bytes(new TextInput(console, value)) : value.getBytes(UTF_8);
     }
 
-    private static byte[] fileBytes(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return limited(in, file.toString());
+    private static byte[] bytes(TextInput input) {
+        try (InputStream in = input.bytes()) {
+            return limited(in, input.name());
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read " + file + ": " + Causes.of(e));
-        }
-    }
-
-    private byte[] standardInput() {
-        try {
-            return limited(console.in(), "standard input");
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot read standard input: " + Causes.of(e));
+            throw new CommandFailure(ExitCode.ERROR, input.describe(e));
         }
     }
 

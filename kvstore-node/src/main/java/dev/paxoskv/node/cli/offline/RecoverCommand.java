@@ -2,11 +2,10 @@ package dev.paxoskv.node.cli.offline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.internal.wire.CommandWire;
-import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.cli.common.OutputFile;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -21,7 +20,6 @@ import dev.paxoskv.node.storage.StorageEngine;
 import dev.paxoskv.node.storage.StorageException;
 import dev.paxoskv.node.transport.formation.QuorumProbe.Running;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +105,7 @@ public final class RecoverCommand implements Callable<Integer> {
             description =
                     "With --dry-run: also write the JSON result to this file, such as the termination message file of a"
                             + " Kubernetes container.")
-    private @Nullable Path resultFile;
+    private @Nullable OutputFile resultFile;
 
     @Option(
             names = "--name",
@@ -260,9 +258,9 @@ public final class RecoverCommand implements Callable<Integer> {
                 survivor.isEmpty(), survivor.map(this::content).orElse(null)));
         if (resultFile != null) {
             try {
-                Files.writeString(resultFile, OutputJson.print(json) + "\n");
+                resultFile.writeResult(json);
             } catch (IOException e) {
-                throw new CommandFailure(ExitCode.ERROR, "cannot write " + resultFile + ": " + Causes.of(e));
+                throw resultFile.failure(e);
             }
         }
         founding.output().print(console, text, lastIndex, () -> json);

@@ -1,9 +1,9 @@
 package dev.paxoskv.node.cli.offline;
 
-import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.OutputFile;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Member;
@@ -76,7 +76,7 @@ public final class RestoreOptions {
             paramLabel = "FILE",
             defaultValue = "${env:PAXOSKV_RESULT_FILE}",
             description = "Also write the JSON result to this file. Default: $PAXOSKV_RESULT_FILE.")
-    private @Nullable Path resultFile;
+    private @Nullable OutputFile resultFile;
 
     @Mixin
     private FoundingOptions founding = new FoundingOptions();
@@ -210,7 +210,7 @@ public final class RestoreOptions {
     private void writeResult(RestoreResult restored) {
         if (resultFile != null) {
             try {
-                Files.writeString(resultFile, OutputJson.print(FoundedReport.json(restored)) + "\n");
+                resultFile.writeResult(FoundedReport.json(restored));
             } catch (IOException e) {
                 throw new CommandFailure(
                         ExitCode.ERROR,

@@ -28,6 +28,6 @@ public final class SnapshotCommand {
                 .addSubcommand(new SnapshotRestoreCommand(console))
                 .addSubcommand(new SnapshotExportCommand(console))
                 .addSubcommand(new SnapshotDeleteCommand(console))
-                .addSubcommand(new SnapshotKeygenCommand(console));
+                .addSubcommand(new SnapshotKeygenCommand());
     }
 }

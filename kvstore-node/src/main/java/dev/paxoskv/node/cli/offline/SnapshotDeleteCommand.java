@@ -5,7 +5,6 @@ import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.input.Causes;
 import java.io.IOException;
@@ -32,10 +31,7 @@ import picocli.CommandLine.Parameters;
 public final class SnapshotDeleteCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(
-            paramLabel = "FILE",
-            converter = Locations.OfSnapshot.class,
-            description = "The snapshot: a file, or s3://BUCKET/KEY.")
+    @Parameters(paramLabel = "FILE", description = "The snapshot: a file, or s3://BUCKET/KEY.")
     private @Nullable SnapshotLocation file;
 
     @Mixin
@@ -49,6 +45,9 @@ public final class SnapshotDeleteCommand implements Callable<Integer> {
     public Integer call() {
         SnapshotLocation deleted = Objects.requireNonNull(file, "picocli sets it");
         try {
+            if (deleted.isStream()) {
+                throw new IOException("it is a pipe or a device; name the file of the snapshot");
+            }
             if (deleted.exists()) {
                 String content = SnapshotInput.describe(deleted);
                 deleted.delete();

@@ -8,8 +8,8 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.OutputFile;
 import dev.paxoskv.node.cli.common.TextInput;
 import dev.paxoskv.node.cli.login.PasswordFile;
 import dev.paxoskv.node.input.Causes;
@@ -40,8 +40,9 @@ import picocli.CommandLine.Parameters;
                 classes, and the passwords that were set in PaxosKV, and the command lists those. FILE can also be a \
                 pipe, a gzip file, or a zip archive with one file.
 
-                The command needs temporary space of the size of FILE in the directory of OUT. If OUT is in a \
-                bucket, it uses the system's temporary directory. If the command fails, OUT is unchanged.
+                The command needs temporary space of the size of FILE in the directory of OUT. If OUT is a pipe \
+                or in a bucket, it uses the system's temporary directory. If the command fails, an existing file is \
+                unchanged. If OUT is -, the result goes to standard error.
 
                 JSON fields: format, revision, compact_revision, versions, leases, users, roles, auth_enabled, \
                 size_bytes, sha256, lost_passwords, lost_quotas, lost_classes. 'lost_passwords' has the names of the \
@@ -62,10 +63,7 @@ public final class SnapshotExportCommand implements Callable<Integer> {
         ETCD
     }
 
-    @Parameters(
-            paramLabel = "FILE",
-            converter = Locations.OfSnapshot.class,
-            description = "The snapshot: a file, or s3://BUCKET/KEY.")
+    @Parameters(paramLabel = "FILE", description = "The snapshot: a file, s3://BUCKET/KEY, or - for standard input.")
     private @Nullable SnapshotLocation file;
 
     @Option(names = "--format", paramLabel = "FORMAT", required = true, description = "The format of OUT: etcd.")
@@ -75,9 +73,8 @@ public final class SnapshotExportCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "OUT",
             required = true,
-            converter = Locations.OfSnapshot.class,
-            description = "The new snapshot: a file, or s3://BUCKET/KEY.")
-    private @Nullable SnapshotLocation to;
+            description = "The new snapshot: a file, s3://BUCKET/KEY, or - for standard output.")
+    private OutputFile.@Nullable OrObject to;
 
     @Option(names = "--force", description = "Replace OUT if it exists.")
     private boolean force;
@@ -101,9 +98,10 @@ public final class SnapshotExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SnapshotLocation source = Objects.requireNonNull(file, "picocli sets it");
-        SnapshotLocation target = Objects.requireNonNull(to, "picocli sets it");
+        OutputFile target = Objects.requireNonNull(to, "picocli sets it");
+        target.requireBinary();
         try {
-            report(export(source, target));
+            report(export(source, target.location()), target.forResult());
             if (!encryption.keys().isEmpty()) {
                 console.err().println("warning: " + target + " is not encrypted, so that etcdutl can read it");
             }
@@ -111,15 +109,17 @@ public final class SnapshotExportCommand implements Callable<Integer> {
         } catch (SnapshotException rejected) {
             throw new CommandFailure(ExitCode.ERROR, source + ": " + rejected.getMessage());
         } catch (UncheckedIOException failed) {
-            throw cannotWrite(
-                    "temporary files in " + scratchDirectory(target), Objects.requireNonNull(failed.getCause()));
+            throw new CommandFailure(
+                    ExitCode.ERROR,
+                    "cannot write temporary files in " + scratchDirectory(target.location()) + ": "
+                            + Causes.of(Objects.requireNonNull(failed.getCause())));
         } catch (IOException failed) {
-            throw cannotWrite(target.toString(), failed);
+            throw target.failure(failed);
         }
     }
 
     private EtcdExport.Result export(SnapshotLocation source, SnapshotLocation target) throws IOException {
-        if (isSame(source, target)) {
+        if (!target.isStandardOutput() && isSame(source, target)) {
             throw new CommandFailure(ExitCode.USAGE, "--to must not be the snapshot itself: " + target);
         }
         requireFree(target);
@@ -160,16 +160,13 @@ public final class SnapshotExportCommand implements Callable<Integer> {
     /** The temporary directory of the system is often small, or in memory. */
     private static Path scratchDirectory(SnapshotLocation target) {
         return target.path()
+                .filter(path -> Files.isRegularFile(path) || !Files.exists(path))
                 .map(path -> path.toAbsolutePath().getParent())
                 .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir")));
     }
 
-    private static CommandFailure cannotWrite(String what, IOException failure) {
-        return new CommandFailure(ExitCode.ERROR, "cannot write " + what + ": " + Causes.of(failure));
-    }
-
-    private void report(EtcdExport.Result result) {
-        output.print(console, new EtcdReport(result.summary()).table(), () -> json(result));
+    private void report(EtcdExport.Result result, Console forResult) {
+        output.print(forResult, new EtcdReport(result.summary()).table(), () -> json(result));
         warnings(result).forEach(warning -> console.err().println("warning: " + warning));
     }
 

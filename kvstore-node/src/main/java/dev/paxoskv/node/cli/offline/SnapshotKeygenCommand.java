@@ -7,10 +7,9 @@ import dev.paxoskv.node.archive.encryption.KeyRing;
 import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
-import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.cli.common.OutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,10 +37,10 @@ import picocli.CommandLine.Parameters;
                 """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 final class SnapshotKeygenCommand implements Callable<Integer> {
-    private final Console console;
-
-    @Parameters(paramLabel = "FILE", description = "The key file. Only the current user can read a new one.")
-    private @Nullable Path file;
+    @Parameters(
+            paramLabel = "FILE",
+            description = "The key file, or - for standard output. Only the current user can read a new file.")
+    private @Nullable OutputFile file;
 
     @Option(names = "--rotate", description = "Add a new key to an existing FILE.")
     private boolean rotate;
@@ -49,39 +48,46 @@ final class SnapshotKeygenCommand implements Callable<Integer> {
     @Mixin
     private Output output = new Output();
 
-    SnapshotKeygenCommand(Console console) {
-        this.console = console;
-    }
-
     @Override
     public Integer call() {
-        Path target = Objects.requireNonNull(file, "picocli sets it");
-        try (SnapshotOutput out =
-                SnapshotLocation.of(rotate ? target.toRealPath() : target).write(false)) {
-            if (!rotate && Files.exists(target)) {
-                throw new CommandFailure(ExitCode.ERROR, target + " exists; use --rotate to add a key to it");
-            }
-            KeyRing keys = (rotate ? KeyRing.read(target) : KeyRing.NONE).withNewKey(Instant.now());
-            out.restart();
-            out.write(keys.text().getBytes(UTF_8));
-            complete(out, target);
-            String id = keys.lastId();
+        OutputFile target = Objects.requireNonNull(file, "picocli sets it");
+        try {
+            String id = addKey(target).lastId();
             output.print(
-                    console,
+                    target.forResult(),
                     "added key " + id + " to " + target
                             + ". Keep a copy of this file in a safe place: a restore is impossible without it",
                     id,
                     () -> OutputJson.object().put("file", target.toString()).put("key_id", id));
             return ExitCode.OK;
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.ERROR, "cannot write " + target + ": " + Causes.of(e));
+            throw target.failure(e);
+        }
+    }
+
+    private KeyRing addKey(OutputFile target) throws IOException {
+        SnapshotLocation location = target.location();
+        if (rotate && location.isStream()) {
+            throw new CommandFailure(ExitCode.USAGE, "--rotate needs a regular file, not " + target);
+        }
+        try (SnapshotOutput out = location.write(false)) {
+            if (!rotate && !location.isStream() && location.exists()) {
+                throw new CommandFailure(ExitCode.ERROR, target + " exists; use --rotate to add a key to it");
+            }
+            Path rotated = rotate ? location.path().orElseThrow().toRealPath() : null;
+            KeyRing keys = (rotated == null ? KeyRing.NONE : KeyRing.read(rotated)).withNewKey(Instant.now());
+            out.restart();
+            out.write(keys.text().getBytes(UTF_8));
+            complete(out, rotated);
+            return keys;
         }
     }
 
     /** An archiver that runs as another user must still be able to read a rotated file. */
-    private void complete(SnapshotOutput out, Path target) throws IOException {
-        PosixFileAttributeView access = Files.getFileAttributeView(target, PosixFileAttributeView.class);
-        if (!rotate || access == null) {
+    private static void complete(SnapshotOutput out, @Nullable Path rotated) throws IOException {
+        PosixFileAttributeView access =
+                rotated == null ? null : Files.getFileAttributeView(rotated, PosixFileAttributeView.class);
+        if (access == null) {
             out.complete(null);
             return;
         }

@@ -7,7 +7,6 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.HashCheckOption;
-import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.input.Times;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
@@ -48,10 +47,7 @@ import picocli.CommandLine.Parameters;
 public final class SnapshotRestoreCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(
-            paramLabel = "FILE",
-            converter = Locations.OfSnapshot.class,
-            description = "The snapshot: a file, or s3://BUCKET/KEY.")
+    @Parameters(paramLabel = "FILE", description = "The snapshot: a file, s3://BUCKET/KEY, or - for standard input.")
     private @Nullable SnapshotLocation file;
 
     @Option(

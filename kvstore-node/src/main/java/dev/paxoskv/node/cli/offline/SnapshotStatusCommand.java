@@ -5,7 +5,6 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.HashCheckOption;
-import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.cli.snapshot.SnapshotReport;
@@ -42,10 +41,7 @@ import picocli.CommandLine.Parameters;
 public final class SnapshotStatusCommand implements Callable<Integer> {
     private final Console console;
 
-    @Parameters(
-            paramLabel = "FILE",
-            converter = Locations.OfSnapshot.class,
-            description = "The snapshot: a file, or s3://BUCKET/KEY.")
+    @Parameters(paramLabel = "FILE", description = "The snapshot: a file, s3://BUCKET/KEY, or - for standard input.")
     private @Nullable SnapshotLocation file;
 
     @Mixin

@@ -8,7 +8,6 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.HashCheckOption;
-import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.WorkDirectory;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Selection;
@@ -26,9 +25,8 @@ final class Past {
     @Option(
             names = {"--archive", "--snapshot"},
             paramLabel = "LOCATION",
-            converter = Locations.OfArchive.class,
-            description = "Also look for POINT in this archive or snapshot: a directory, a file, or s3://BUCKET/NAME."
-                    + " For a snapshot, POINT defaults to the state that the snapshot saved.")
+            description = "Also look for POINT in this archive or snapshot: a directory, a file, s3://BUCKET/NAME,"
+                    + " or - for standard input. For a snapshot, POINT defaults to the state that the snapshot saved.")
     private @Nullable ArchiveLocation location;
 
     @Mixin

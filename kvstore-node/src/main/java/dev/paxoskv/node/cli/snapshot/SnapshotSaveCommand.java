@@ -8,13 +8,12 @@ import dev.paxoskv.node.archive.encryption.KeyMismatchException;
 import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.backup.SnapshotDownload;
 import dev.paxoskv.node.cli.client.ClientCommand;
-import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.common.Locations;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.cli.common.OutputFile;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
@@ -22,8 +21,6 @@ import dev.paxoskv.node.snapshot.SnapshotSink;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +35,14 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "save",
-        description = "Save a snapshot of the whole store to a file or an S3 bucket while the cluster is serving.",
+        description = "Save a snapshot of the whole store to a file, a pipe or an S3 bucket while the cluster is serving.",
         footer = """
                 The snapshot contains every write that was acknowledged before the command started. The command \
                 writes to 'FILE.part', and renames that file when the snapshot is complete, verified and durable. \
                 Its output and JSON fields are those of 'paxoskv snapshot status'.
+
+                A pipe gets the data while it arrives, so use it only if the command exits with 0. If FILE is -, \
+                the result goes to standard error.
 
                 Here, --timeout is the longest time in which no data may arrive. The command exits with 5 if no \
                 endpoint provided a complete snapshot.
@@ -53,16 +53,14 @@ import picocli.CommandLine.Parameters;
                 Examples:
                   paxoskv snapshot save backup.snapshot --verify
                   paxoskv snapshot save s3://backups/monday --verify
+                  paxoskv snapshot save - | gzip > backup.snapshot.gz
                 """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class SnapshotSaveCommand extends ClientCommand {
     private static final int BUFFER_BYTES = 1 << 20;
 
-    @Parameters(
-            paramLabel = "FILE",
-            converter = Locations.OfSnapshot.class,
-            description = "The file, or s3://BUCKET/KEY.")
-    private @Nullable SnapshotLocation file;
+    @Parameters(paramLabel = "FILE", description = "The file, s3://BUCKET/KEY, or - for standard output.")
+    private OutputFile.@Nullable OrObject file;
 
     @Option(names = "--force", description = "Replace FILE if it exists.")
     private boolean force;
@@ -84,7 +82,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
             paramLabel = "FILE",
             description =
                     "Also write the JSON result to this file, such as the termination message file of a Kubernetes container.")
-    private @Nullable Path resultFile;
+    private @Nullable OutputFile resultFile;
 
     @Mixin
     private EncryptionOption encryption = new EncryptionOption();
@@ -98,16 +96,21 @@ public final class SnapshotSaveCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        SnapshotLocation target = Objects.requireNonNull(file, "picocli sets it");
+        OutputFile target = Objects.requireNonNull(file, "picocli sets it");
+        target.requireBinary();
         SnapshotReport report;
         try {
-            requireFree(target);
-            report = new SnapshotReport(save(target), Encryption.by(encryption.keys()));
+            if (verify && target.location().isStream()) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        "--verify cannot read " + target + " again; check the stored copy with 'paxoskv snapshot status'");
+            }
+            requireFree(target.location());
+            report = new SnapshotReport(save(target.location()), Encryption.by(encryption.keys()));
         } catch (IOException e) {
-            String advice = target.path().isPresent() ? "; check the free space" : "";
-            throw new CommandFailure(ExitCode.ERROR, "cannot write " + target + ": " + Causes.of(e) + advice);
+            throw target.failure(e);
         }
-        report.print(console, output);
+        report.print(target.forResult(), output);
         leaveResult(report);
         return ExitCode.OK;
     }
@@ -145,7 +148,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
             return;
         }
         try {
-            Files.writeString(resultFile, OutputJson.print(report.json()) + "\n");
+            resultFile.writeResult(report.json());
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.ERROR,

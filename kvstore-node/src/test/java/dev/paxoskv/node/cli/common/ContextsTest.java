@@ -53,6 +53,16 @@ class ContextsTest {
     }
 
     @Test
+    void aLinkToTheFileStays() throws IOException {
+        Path link = Files.createSymbolicLink(directory.resolve("link"), Path.of("dotfile"));
+
+        new Contexts(link).set("a", Map.of("user", "alice"));
+
+        assertThat(link).isSymbolicLink();
+        assertThat(directory.resolve("dotfile")).content().contains("alice");
+    }
+
+    @Test
     void aContextKeepsItsSettings() {
         contexts.set("a.b", Map.of("endpoints", "http://x:1,http://y:2", "cacert", "/a=b \\ c"));
         contexts.set("a", Map.of("endpoints", "http://z:3"));
