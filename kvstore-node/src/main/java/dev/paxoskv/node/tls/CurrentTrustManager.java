@@ -7,22 +7,38 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Verifies certificates with the current CA certificates and revocation lists. Thread-safe. */
 final class CurrentTrustManager extends X509ExtendedTrustManager {
+    /** Java's clients accept a handshake message of at most 32 KiB, and a request for a certificate lists the CAs. */
+    private static final int MOST_BYTES_OF_NAMES = 16 << 10;
+
+    private final int mostBytesOfNames;
     private final Supplier<Revocations> revocations;
     private final TlsPolicy policy;
     private volatile X509ExtendedTrustManager current;
     private volatile List<X509Certificate> authorities;
 
+    /** For a client. */
     CurrentTrustManager(List<X509Certificate> authorities) {
-        this(authorities, () -> Revocations.NONE, TlsPolicy.DEFAULT);
+        this(authorities, () -> Revocations.NONE, TlsPolicy.DEFAULT, Integer.MAX_VALUE);
     }
 
+    /** For a node. */
     CurrentTrustManager(List<X509Certificate> authorities, Supplier<Revocations> revocations, TlsPolicy policy) {
+        this(authorities, revocations, policy, MOST_BYTES_OF_NAMES);
+    }
+
+    private CurrentTrustManager(
+            List<X509Certificate> authorities,
+            Supplier<Revocations> revocations,
+            TlsPolicy policy,
+            int mostBytesOfNames) {
+        this.mostBytesOfNames = mostBytesOfNames;
         this.policy = policy;
         this.revocations = revocations;
         this.authorities = authorities;
@@ -110,8 +126,13 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
         return current;
     }
 
+    /** A node names no CA if it has too many. TLS then lets the other side choose any certificate, which is verified as usual. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return current.getAcceptedIssuers();
+        X509Certificate[] issuers = current.getAcceptedIssuers();
+        long bytes = Stream.of(issuers)
+                .mapToLong(issuer -> Short.BYTES + issuer.getSubjectX500Principal().getEncoded().length)
+                .sum();
+        return bytes > mostBytesOfNames ? new X509Certificate[0] : issuers;
     }
 }
