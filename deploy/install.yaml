@@ -2408,7 +2408,7 @@ spec:
                       type: array
                       x-kubernetes-validations:
                         - message: "tls.hosts are host names or IP addresses, without a scheme or port"
-                          rule: "self.all(h, h.matches('^([A-Za-z0-9*][A-Za-z0-9.-]*|[0-9A-Fa-f]+:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$'))"
+                          rule: "self.all(h, h.matches('^([A-Za-z0-9*][A-Za-z0-9.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$'))"
                     issuerRef:
                       description: The issuer when mode is CertManager.
                       properties:

@@ -917,10 +917,10 @@ class _Link(http.client.HTTPConnection):
 
 
 class _SecureLink(http.client.HTTPSConnection, _Link):
-    """The certificate must have the name, not the address. TLS omits its final dot, which is invalid there."""
+    """The certificate must have the name, not the address. TLS omits a final dot, and the zone of an IPv6 address."""
 
     def connect(self) -> None:
-        name, self.host = self.host, self.host.removesuffix(".")
+        name, self.host = self.host, self.host.removesuffix(".").partition("%")[0]
         try:
             super().connect()
         finally:

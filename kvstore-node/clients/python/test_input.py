@@ -42,6 +42,14 @@ class EndpointTest(WithAnswers):
         self.assertEqual(("localhost.", 1), resolve.call_args.args)
         self.assertEqual("localhost", context.wrap_socket.call_args.kwargs["server_hostname"])
 
+    def test_an_ipv6_address_is_verified_without_brackets_and_zone(self) -> None:
+        context = mock.Mock()
+        context.wrap_socket.side_effect = ssl.SSLError("rejected")
+        for host in "[::1]", "[::1%1]":
+            with mock.patch("socket.create_connection"), self.assertRaises(Unavailable):
+                Client(f"https://{host}:1", ssl_context=context).get("k")
+            self.assertEqual("::1", context.wrap_socket.call_args.kwargs["server_hostname"])
+
     def test_invalid_forms(self) -> None:
         for url in ("a:70000", "::1:4000", "http:/a:1", "unix:///a", "http://[a", "a:1/api/v1/kv", "u:secret@a:x"):
             with self.subTest(url), self.assertRaisesRegex(ValueError, "invalid endpoint") as caught:

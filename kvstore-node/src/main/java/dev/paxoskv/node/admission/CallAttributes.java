@@ -1,5 +1,6 @@
 package dev.paxoskv.node.admission;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
@@ -41,7 +42,9 @@ public final class CallAttributes {
 
     /** The address of a client, for the audit log. */
     public static String text(@Nullable SocketAddress client) {
-        return client instanceof InetSocketAddress address ? address.getHostString() + ":" + address.getPort() : "";
+        return client instanceof InetSocketAddress address
+                ? Hosts.join(address.getHostString(), address.getPort())
+                : "";
     }
 
     /** The connection of a call. */

@@ -1,15 +1,16 @@
 package dev.paxoskv.node.config;
 
 import dev.paxoskv.client.internal.input.Hosts;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A host and a port.
+ * A host, as it was written, and a port. Spellings of one address are equal.
  *
  * @param host a name or an address; empty if missing
  * @param port from 1 to 65535
  */
 public record Address(String host, int port) {
-    static final int LAST_PORT = 65_535;
+    static final int LAST_PORT = Hosts.LAST_PORT;
 
     /**
      * Checks the port.
@@ -32,16 +33,14 @@ public record Address(String host, int port) {
      */
     public static Address parse(String typed, String what) {
         String text = typed.strip();
-        int colon = text.lastIndexOf(':');
-        String host = text.substring(0, Math.max(colon, 0));
-        boolean isIpv6 = host.matches("\\[[\\w:.%-]+]") && Hosts.isIpAddress(host);
-        if (colon < 0 || !(host.isEmpty() || isIpv6 || Hosts.isName(host))) {
-            throw new ConfigException(
-                    what + " must be host:port or :port, with a host name or an IP address; got \"" + text + "\"");
+        String host = Hosts.of(text);
+        if (host.equals(text) || !(host.isEmpty() || Hosts.isValid(host))) {
+            throw new ConfigException(what + " must be host:port or :port, with a host name or an IP address; got \""
+                    + text + "\""
+                    + (host.contains(":") ? ". Write an IPv6 address in brackets, as in [fd00::1]:3000" : ""));
         }
         try {
-            boolean everywhere = host.equals("0.0.0.0") || host.equals("[::]");
-            return new Address(everywhere ? "" : host, Integer.parseInt(text.substring(colon + 1)));
+            return new Address(Hosts.isWildcard(host) ? "" : host, Integer.parseInt(text.substring(host.length() + 1)));
         } catch (NumberFormatException noNumber) {
             throw new ConfigException(what + " has an invalid port: \"" + text + "\"");
         } catch (ConfigException outOfRange) {
@@ -71,7 +70,17 @@ public record Address(String host, int port) {
     }
 
     @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof Address other && port == other.port && Hosts.same(host, other.host);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Hosts.canonical(host).hashCode() + port;
+    }
+
+    @Override
     public String toString() {
-        return host + ":" + port;
+        return Hosts.join(host, port);
     }
 }

@@ -91,7 +91,7 @@ public record Binds(
         return Stream.of(settings.addr(), settings.peerAddr(), settings.httpAddr(), settings.grpcAddr())
                 .flatMap(Optional::stream)
                 .map(String::strip)
-                .anyMatch(text -> text.startsWith(ALL_INTERFACES + ":") || text.startsWith("[::]:"));
+                .anyMatch(text -> Hosts.isWildcard(Hosts.of(text)));
     }
 
     private static boolean hasRemotePeers(Topology topology, NodeSettings settings) {

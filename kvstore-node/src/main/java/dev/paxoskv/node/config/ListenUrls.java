@@ -1,5 +1,6 @@
 package dev.paxoskv.node.config;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.network.Listener.Security;
 import java.util.ArrayList;
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Reads the settings that list URLs to listen on. */
 final class ListenUrls {
-    private static final Pattern TCP = Pattern.compile("http(s?)://(\\[[\\w:.%-]+]|[\\w.-]*):(\\d{1,5})/?");
+    private static final Pattern TCP = Pattern.compile("http(s?)://([^/]+)/?");
     private static final Pattern UNIX = Pattern.compile("unix(s?)://(\\P{Cntrl}+)");
 
     private ListenUrls() {}
@@ -44,12 +45,12 @@ final class ListenUrls {
             return new Listener(unix.group(2), Listener.UNIX, security(unix));
         }
         Matcher tcp = TCP.matcher(url);
-        if (!tcp.matches() || Integer.parseInt(tcp.group(3)) > Address.LAST_PORT) {
+        String address = tcp.matches() ? Hosts.withDefaultHost(tcp.group(2), Binds.ALL_INTERFACES) : "";
+        if (!Hosts.isValid(Hosts.of(address)) || Hosts.port(address) < 0) {
             throw new ConfigException("invalid URL \"" + url + "\" in " + setting
                     + ": expected http://HOST:PORT, https://HOST:PORT, unix://PATH or unixs://PATH");
         }
-        String host = tcp.group(2).isEmpty() ? Binds.ALL_INTERFACES : tcp.group(2);
-        return new Listener(host, Integer.parseInt(tcp.group(3)), security(tcp));
+        return new Listener(Hosts.of(address), Hosts.port(address), security(tcp));
     }
 
     private static Security security(Matcher url) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster given by names and peer addresses: {@code a=host:3000,b=host:3001}. The nodes are numbered in the order of their
@@ -37,7 +36,7 @@ final class NamedMembers {
             throw new ConfigException(
                     "--name must be one of the listed members " + peers.keySet() + ", got \"" + name + "\"");
         }
-        if (!isListed(own, listed)) {
+        if (!own.equals(listed)) {
             peers.values().remove(own);
             peers.put(name, own);
         }
@@ -58,13 +57,9 @@ final class NamedMembers {
         return settings.cluster()
                 .members()
                 .map(NamedMembers::parse)
-                .filter(peers -> !isListed(own, peers.get(name)))
+                .filter(peers -> !own.equals(peers.get(name)))
                 .map(peers -> "the list of members " + peers + " lacks " + name + "=" + own
                         + "; correct the list, or the name or peer address of this node");
-    }
-
-    private static boolean isListed(Address own, @Nullable Address listed) {
-        return listed != null && Hosts.sameAddress(own.toString(), listed.toString());
     }
 
     /** Returns the addresses of this node. With URLs to listen on, it has one address for all clients, and no HTTP port. */
@@ -96,7 +91,7 @@ final class NamedMembers {
                 .toList();
         return ListenUrls.parse(urls, "listen-client-urls", true).stream()
                 .filter(socket -> socket.port() > 0)
-                .map(socket -> socket.host() + ":" + socket.port())
+                .map(socket -> Hosts.join(socket.host(), socket.port()))
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.config;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.client.internal.tls.TlsException;
 import dev.paxoskv.node.tls.CertificateSource;
 import dev.paxoskv.node.tls.CertificateSource.PemFiles;
@@ -202,7 +203,7 @@ final class TlsSettings {
         if (days < 2) {
             throw new ConfigException("paxoskv.tls.self-signed-validity must be at least 2d");
         }
-        String host = address.host().isEmpty() ? "localhost" : address.host().replaceAll("[\\[\\]]", "");
+        String host = address.host().isEmpty() ? "localhost" : Hosts.bare(address.host());
         return new SelfSigned(List.of(host), (int) days);
     }
 

@@ -4,6 +4,7 @@ import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.client.internal.http.UserPassword;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.AuthenticateRequest;
+import dev.paxoskv.node.network.GrpcChannels;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.tls.ClientTls;
 import io.grpc.CallOptions;
@@ -175,7 +176,7 @@ public final class StoreMember {
     }
 
     private ManagedChannel connect() {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(Endpoints.host(address), Endpoints.port(address))
+        NettyChannelBuilder builder = GrpcChannels.to(Endpoints.hostAndPort(address))
                 .eventLoopGroup(threads)
                 .channelType(Sockets.connection())
                 .maxInboundMessageSize(Integer.MAX_VALUE) // lists of leases have no pages

@@ -221,8 +221,7 @@ final class EtcdMembers implements AutoCloseable {
 
     static List<String> texts(List<URI> urls) {
         return urls.stream()
-                .map(url -> url.getScheme() + "://" + url.getRawAuthority()
-                        + (Endpoints.hasPort(url) ? "" : ":" + Endpoints.port(url)))
+                .map(url -> url.getScheme() + "://" + Endpoints.hostAndPort(url))
                 .toList();
     }
 

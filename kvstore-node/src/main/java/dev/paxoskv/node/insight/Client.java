@@ -1,5 +1,6 @@
 package dev.paxoskv.node.insight;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +14,7 @@ public record Client(String user, String address, String api) {
     /** Takes the host from an address whose text is {@code HOST:PORT}. */
     public static Client of(String user, @Nullable Object address, String api) {
         String text = address == null ? "" : address.toString();
-        int start = text.indexOf('/') + 1;
-        String host = text.substring(start, Math.max(start, text.lastIndexOf(':')));
-        return new Client(user, host.startsWith("[") ? host.substring(1, host.length() - 1) : host, api);
+        String authority = text.substring(text.indexOf('/') + 1);
+        return new Client(user, authority.contains(":") ? Hosts.bare(Hosts.of(authority)) : "", api);
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.network;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -46,7 +47,7 @@ public record Listener(String host, int port, Security security) {
      * if IPv6 is switched off.
      */
     public String bindHost() {
-        return !isUnix() && host.matches("\\[?0*:[0:]*]?") ? "0.0.0.0" : host;
+        return !isUnix() && Hosts.isWildcard(host) ? "0.0.0.0" : host;
     }
 
     /** Resolves the host. */
@@ -56,7 +57,9 @@ public record Listener(String host, int port, Security security) {
 
     /** Whether the two cannot be open at the same time, because they name one socket. */
     public boolean isSameSocket(Listener other) {
-        return port != 0 && port == other.port && bindHost().equals(other.bindHost());
+        return port != 0
+                && port == other.port
+                && (isUnix() ? host.equals(other.host) : Hosts.same(bindHost(), other.bindHost()));
     }
 
     /** Returns why no port of the host can be opened; empty if the host is an address of this machine. */
@@ -108,6 +111,6 @@ public record Listener(String host, int port, Security security) {
 
     @Override
     public String toString() {
-        return isUnix() ? "unix://" + host : host + ":" + port;
+        return isUnix() ? "unix://" + host : Hosts.join(host, port);
     }
 }

@@ -1,9 +1,10 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.network.FastRetransmission;
+import dev.paxoskv.node.network.GrpcChannels;
 import dev.paxoskv.node.network.LargeFrames;
 import dev.paxoskv.node.network.Sockets;
-import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.tls.NodeTls;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -65,7 +66,7 @@ public final class PeerChannels implements AutoCloseable {
      * @param address host:port
      */
     public ManagedChannel open(String address) {
-        return open(byName(address), address, MAX_REPLY_BYTES, loop);
+        return open(GrpcChannels.to(address), address, MAX_REPLY_BYTES, loop);
     }
 
     /**
@@ -77,7 +78,7 @@ public final class PeerChannels implements AutoCloseable {
         if (detour == null) {
             return open(address);
         }
-        InetSocketAddress target = new InetSocketAddress(detour, Integer.parseInt(ListedPeer.port(address)));
+        InetSocketAddress target = new InetSocketAddress(detour, Hosts.port(address));
         // A detour that fails says nothing about whether the peer uses TLS at its address.
         String route = address + target;
         return open(NettyChannelBuilder.forAddress(target).overrideAuthority(address), route, MAX_REPLY_BYTES, loop);
@@ -89,11 +90,7 @@ public final class PeerChannels implements AutoCloseable {
      * @param maxReplyBytes the maximum size of a message
      */
     ManagedChannel openForSnapshot(String address, int maxReplyBytes) {
-        return open(byName(address), address, maxReplyBytes, snapshotLoop());
-    }
-
-    private static NettyChannelBuilder byName(String address) {
-        return NettyChannelBuilder.forTarget("dns:///" + address);
+        return open(GrpcChannels.to(address), address, maxReplyBytes, snapshotLoop());
     }
 
     private ManagedChannel open(NettyChannelBuilder target, String route, int maxReplyBytes, EventLoop thread) {

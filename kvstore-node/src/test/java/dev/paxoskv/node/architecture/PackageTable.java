@@ -383,6 +383,9 @@ final class PackageTable {
             entry(
                     "dev.paxoskv.client.internal.input.",
                     Set.of(
+                            "admission",
+                            "api.etcd",
+                            "network",
                             "insight",
                             "api.rest",
                             "port",

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cluster;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -10,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * The address and the ports of one node. Free loopback ports are below the range for outgoing connections, so no connection
+ * The host and the ports of one node. Free loopback ports are below the range for outgoing connections, so no connection
  * takes them while the node is down. Other tests do not get them either, see {@link PortReservations}.
  */
 public record NodePorts(String host, int peer, int http, int grpc) {
@@ -64,21 +65,35 @@ public record NodePorts(String host, int peer, int http, int grpc) {
         return new ServerSocket(port, 1, InetAddress.ofLiteral(HOST));
     }
 
+    /** Whether this machine has the address {@code ::1}. */
+    public static boolean hasIpv6() {
+        try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.ofLiteral("::1"))) {
+            return true;
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    /** The same ports at another host. */
+    public NodePorts at(String other) {
+        return new NodePorts(other, peer, http, grpc);
+    }
+
     /** For a gRPC client that uses the HTTP port. */
     NodePorts withGrpcOnHttp() {
         return new NodePorts(host, peer, http, http);
     }
 
     public String peerAddress() {
-        return host + ":" + peer;
+        return Hosts.join(host, peer);
     }
 
     public String httpAddress() {
-        return host + ":" + http;
+        return Hosts.join(host, http);
     }
 
     public String grpcAddress() {
-        return host + ":" + grpc;
+        return Hosts.join(host, grpc);
     }
 
     /** The addresses as flags of {@code node}, {@code recover} and the commands that restore. */

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.cluster;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of real processes, with its data and logs in one directory. {@link #in} gives the builder, which also creates
@@ -37,6 +40,7 @@ public final class TestCluster implements AutoCloseable {
         private Consumer<Member> setUp = _ -> {};
         private Duration clientTimeout = HttpNode.TIMEOUT;
         private boolean tls;
+        private @Nullable TestCertificates certificate; // null for the default, so that plain text creates none
 
         private Builder(Path directory) {
             this.directory = directory;
@@ -46,6 +50,12 @@ public final class TestCluster implements AutoCloseable {
         /** With TLS, nodes have {@link TestCertificates#NODE}, and their clients the certificate of root. */
         public Builder tls(boolean enabled) {
             tls = enabled;
+            return this;
+        }
+
+        /** Gives nodes with TLS another certificate of the same CA. */
+        public Builder certificate(TestCertificates other) {
+            certificate = other;
             return this;
         }
 
@@ -94,7 +104,7 @@ public final class TestCluster implements AutoCloseable {
 
         private Member create(int index, String name, NodePorts ports, List<String> arguments, Path log) {
             List<String> all = new ArrayList<>(arguments);
-            all.addAll(tls ? TestCertificates.NODE.flags() : List.of());
+            all.addAll(tls ? requireNonNullElse(certificate, TestCertificates.NODE).flags() : List.of());
             Member node = new Member(
                     index,
                     name,

@@ -38,6 +38,8 @@ public enum TestCertificates {
     RENEWED("theirs", new Subject("node", List.of("127.0.0.1", "localhost"), -1, 10)),
     /** A node on another machine. */
     OTHER_HOST("ours", new Subject("other", List.of("127.0.0.2", "other.example", "*.wild.example"), -1, 10)),
+    /** A node at a loopback address of either family, or in a network of the fault check. */
+    ALL_HOSTS("ours", new Subject("node", allHosts(), -1, 10)),
     /** A node on this machine whose certificate expired yesterday. */
     EXPIRED("ours", new Subject("late", List.of("127.0.0.1"), -10, 9)),
     /** A user. */
@@ -53,6 +55,14 @@ public enum TestCertificates {
     TestCertificates(String authority, Subject subject) {
         this.authority = authority;
         this.subject = subject;
+    }
+
+    private static List<String> allHosts() {
+        List<String> hosts = new ArrayList<>(List.of("127.0.0.1", "::1"));
+        for (int node = 1; node <= 6; node++) {
+            hosts.addAll(List.of("10.0.0." + node, "fd00::" + node));
+        }
+        return hosts;
     }
 
     /** Test JVMs that run at the same time wait here until the files are complete. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.paxos.formation.BootstrapOutcome;
 import dev.paxoskv.node.paxos.formation.Formation;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
@@ -28,6 +29,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -116,6 +121,37 @@ class FormationRunnerTest {
         assertThat(runner.status().text()).contains("node 2 at " + nodes.get(1).address());
         runner.stop();
         assertThat(run.get(1, TimeUnit.MINUTES)).isEmpty();
+    }
+
+    @Test
+    void logsWhyItCannotAskAPeer() throws Exception {
+        String closed = NodePorts.free(1).getFirst().peerAddress();
+        PeerList list = new PeerList(List.of(
+                list(1).peers().getFirst(), new ListedPeer(2, "no host:1", "", ""), new ListedPeer(3, closed, "", "")));
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Handler handler = new StreamHandler() {
+            @Override
+            public synchronized void publish(LogRecord line) {
+                if (line.getMessage().startsWith("cannot ask")) {
+                    lines.add(line.getMessage());
+                }
+            }
+        };
+        Logger log = Logger.getLogger(FormationRunner.class.getName());
+        log.addHandler(handler);
+        FormationRunner runner = runner(1, list, new ArrayList<>());
+        CompletableFuture<Optional<Membership>> run = run(runner);
+        try {
+            String refused = "cannot ask the node at " + closed + " for its cluster: the connection was refused";
+            Await.until(() -> "the refusal is logged: " + lines, TestNode.PATIENCE, () -> lines.contains(refused));
+        } finally {
+            runner.stop();
+            log.removeHandler(handler);
+        }
+        assertThat(run.get(1, TimeUnit.MINUTES)).isEmpty();
+        assertThat(lines)
+                .doesNotHaveDuplicates()
+                .anyMatch(line -> line.contains("no host:1 for its cluster: the address is unusable"));
     }
 
     @Test

@@ -2,15 +2,19 @@ package dev.paxoskv.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.replica.peers.SnapshotPull;
 import dev.paxoskv.node.replica.peers.SnapshotPullException;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.NodeTls;
+import dev.paxoskv.node.tls.TestAuthority;
 import dev.paxoskv.node.tls.TestCertificates;
 import dev.paxoskv.node.tls.TlsIdentity;
+import dev.paxoskv.node.tls.TlsOptions;
 import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.PeerGrpc;
 import io.grpc.ManagedChannel;
@@ -19,9 +23,12 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +56,47 @@ class PeerTlsTest {
             a.send(b, new Message.ElectionRequest(7));
             assertThat(b.batch()).extracting(each -> each.message()).containsExactly(new Message.ElectionRequest(7));
         }
+    }
+
+    @Test
+    void membersAtIpv6AddressesTalkIfTheirCertificatesHaveThem() throws InterruptedException {
+        assumeTrue(NodePorts.hasIpv6(), "skipped: this machine has no IPv6");
+        NodeTls tls = TestCertificates.ALL_HOSTS.node();
+        try (TestNode a = new TestNode(TestNode.CLUSTER, 1, OPTIONS, tls, "[::1]");
+                TestNode b = new TestNode(TestNode.CLUSTER, 2, OPTIONS, tls, "[0:0::1]")) {
+            PeerTransportTest.connect(a, b);
+            a.send(b, new Message.ElectionRequest(7));
+            assertThat(b.batch()).extracting(each -> each.message()).containsExactly(new Message.ElectionRequest(7));
+        }
+        try (TestNode a = new TestNode(TestNode.CLUSTER, 1, OPTIONS, tls, "[::1]");
+                TestNode onlyIpv4 = new TestNode(TestNode.CLUSTER, 2, OPTIONS, OURS, "[::1]")) {
+            a.start(onlyIpv4.peer());
+            assertThat(a.events.awaitDisconnected()).contains("No subject alternative names matching IP address");
+        }
+    }
+
+    /** The names of these CAs do not fit into a handshake message of Java. */
+    @Test
+    void membersWithALargeCaFileTalk(@TempDir Path directory) throws Exception {
+        TlsOptions files = TestCertificates.NODE.installIn(directory);
+        Path bundle = directory.resolve("ca.pem");
+        for (int i = 0; i < 200; i++) {
+            TestAuthority other = new TestAuthority(directory, "x".repeat(180) + i);
+            Files.writeString(bundle, Files.readString(other.certificate()), StandardOpenOption.APPEND);
+        }
+        NodeTls tls = new NodeTls(TestCertificates.identity(files), false);
+        try (TestNode a = node(1, tls);
+                TestNode b = node(2, tls)) {
+            PeerTransportTest.connect(a, b);
+            ClientTls foreign = TestCertificates.RENEWED.client(List.of(bundle));
+            assertThat(answerTo(foreign.secure(NettyChannelBuilder.forTarget(a.address()))
+                            .build()))
+                    .isEqualTo(Status.Code.UNAVAILABLE);
+        }
+        assertThat(Objects.requireNonNull(ClientTls.read(bundle, null, null).trust())
+                        .getAcceptedIssuers())
+                .as("a client, such as that for S3, lists all its CAs")
+                .hasSize(201);
     }
 
     /** The configuration has member 2 on this host. The caller has a certificate for another host, or for no host. */

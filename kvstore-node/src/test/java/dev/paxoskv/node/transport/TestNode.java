@@ -1,5 +1,6 @@
 package dev.paxoskv.node.transport;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.network.Listener;
 import dev.paxoskv.node.paxos.formation.FormationPlan;
 import dev.paxoskv.node.paxos.formation.Introduction;
@@ -70,6 +71,7 @@ final class TestNode implements AutoCloseable {
     private volatile byte[] savedHistory = new byte[0];
     private @Nullable HistoryKeeper history;
     private final TransportOptions options;
+    private final String host;
     SharedStanding standing;
     private PeerServer server;
     private PeerTransport transport;
@@ -83,6 +85,11 @@ final class TestNode implements AutoCloseable {
     }
 
     TestNode(ClusterId cluster, long member, TransportOptions options, NodeTls tls) {
+        this(cluster, member, options, tls, "127.0.0.1");
+    }
+
+    TestNode(ClusterId cluster, long member, TransportOptions options, NodeTls tls, String host) {
+        this.host = host;
         this.options = options;
         this.channels = new PeerChannels(tls, () -> now);
         listen(0);
@@ -95,7 +102,7 @@ final class TestNode implements AutoCloseable {
     private void listen(int port) {
         try {
             server = new PeerServer(
-                    List.of(new Listener("127.0.0.1", port, Listener.Security.TLS)),
+                    List.of(new Listener(host, port, Listener.Security.TLS)),
                     endpoint,
                     options.maxFrameBytes(),
                     channels,
@@ -107,7 +114,7 @@ final class TestNode implements AutoCloseable {
     }
 
     String address() {
-        return "127.0.0.1:" + server.port();
+        return Hosts.join(host, server.port());
     }
 
     Peer peer() {

@@ -3,6 +3,7 @@ package dev.paxoskv.operator.admin;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.Terms;
+import dev.paxoskv.client.internal.input.Hosts;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -41,8 +42,7 @@ final class NodeClients {
     }
 
     URI endpoint(NodeAddress node) {
-        String host = node.host().contains(":") ? "[" + node.host() + "]" : node.host();
-        return URI.create((node.trust() == null ? "http://" : "https://") + host + ":" + port);
+        return URI.create((node.trust() == null ? "http://" : "https://") + Hosts.join(node.host(), port));
     }
 
     synchronized RestClient of(NodeAddress node) {

@@ -3,6 +3,7 @@ package dev.paxoskv.operator.admin;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.client.internal.wire.ProblemDetails;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.operator.admin.NodeAdmin.Reply;
@@ -72,7 +73,7 @@ final class NodeRequests {
                 answer.completeExceptionally(failure);
             }
         });
-        String address = node.host() + ":" + port;
+        String address = Hosts.join(node.host(), port);
         return answer.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS).whenComplete((_, failure) -> {
             if (failure == null) {
                 silent.answered(address);

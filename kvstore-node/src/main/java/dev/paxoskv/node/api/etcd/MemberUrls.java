@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.etcd;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.paxos.model.Member;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -10,7 +11,7 @@ import org.jboss.logging.Logger;
 final class MemberUrls {
 
     /** {@code java.net.URI} does not accept underscores, which the host names of Compose have. */
-    private static final Pattern URL = Pattern.compile("https?://((?:\\[[0-9A-Fa-f:.%]+]|[\\w.-]+):[1-9][0-9]{0,4})");
+    private static final Pattern URL = Pattern.compile("https?://(.+)");
 
     private MemberUrls() {}
 
@@ -33,7 +34,7 @@ final class MemberUrls {
     static String address(List<String> urls) {
         List<Matcher> parsed =
                 urls.stream().map(url -> URL.matcher(url.strip())).toList();
-        if (parsed.isEmpty() || !parsed.stream().allMatch(Matcher::matches)) {
+        if (parsed.isEmpty() || !parsed.stream().allMatch(url -> url.matches() && Hosts.isHostAndPort(url.group(1)))) {
             throw EtcdErrors.invalid("given member URLs are invalid");
         }
         String first = parsed.getFirst().group(1);

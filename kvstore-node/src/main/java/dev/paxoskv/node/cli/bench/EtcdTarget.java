@@ -2,9 +2,11 @@ package dev.paxoskv.node.cli.bench;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.PutRequest;
 import dev.paxoskv.etcd.RangeRequest;
+import dev.paxoskv.node.network.GrpcChannels;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.tls.ClientTls;
 import io.grpc.Channel;
@@ -43,7 +45,7 @@ final class EtcdTarget implements BenchTarget {
     }
 
     private ManagedChannel connect(BenchPlan.Endpoint endpoint, @Nullable ClientTls tls) {
-        NettyChannelBuilder channel = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+        NettyChannelBuilder channel = GrpcChannels.to(Hosts.join(endpoint.host(), endpoint.port()))
                 .eventLoopGroup(threads)
                 .channelType(Sockets.connection())
                 .directExecutor();

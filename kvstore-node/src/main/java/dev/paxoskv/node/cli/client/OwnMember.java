@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.client;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.client.internal.tls.CertificateHosts;
 import dev.paxoskv.client.internal.tls.Pem;
 import java.io.IOException;
@@ -24,12 +25,12 @@ final class OwnMember {
     static String reachable(String endpoints, Map<String, String> environment) {
         String own = environment.getOrDefault("PAXOSKV_HTTP_ADDR", "");
         String certificate = environment.get("PAXOSKV_TLS_CERT_FILE");
-        int port = own.lastIndexOf(':');
+        int port = Hosts.port(own);
         boolean isOwn = "managed".equals(environment.get("PAXOSKV_CLUSTER_MODE")) && endpoints.equals("https://" + own);
-        if (!isOwn || port < 0 || certificate == null || leadsHereInTime(own.substring(0, port))) {
+        if (!isOwn || port < 0 || certificate == null || leadsHereInTime(Hosts.of(own))) {
             return endpoints;
         }
-        return isForLocalhost(Path.of(certificate)) ? "https://" + LOCALHOST + own.substring(port) : endpoints;
+        return isForLocalhost(Path.of(certificate)) ? "https://" + Hosts.join(LOCALHOST, port) : endpoints;
     }
 
     private static boolean leadsHereInTime(String host) {

@@ -46,7 +46,8 @@ final class ClusterFlags {
                 .toList();
         // the other members know only the list, so its order decides
         Optional<String> first = listed.stream()
-                .filter(address -> advertised.isEmpty() || advertised.contains(address))
+                .filter(address -> advertised.isEmpty()
+                        || advertised.stream().anyMatch(other -> Hosts.sameAddress(address, other)))
                 .findFirst()
                 .or(() -> listed.stream()
                         .filter(address ->
@@ -61,7 +62,7 @@ final class ClusterFlags {
     }
 
     private static boolean isSame(String one, String other, Function<String, List<InetAddress>> resolver) {
-        return other.endsWith(one.substring(one.lastIndexOf(':')))
+        return Hosts.port(one) == Hosts.port(other)
                 && !Collections.disjoint(resolver.apply(Hosts.of(one)), resolver.apply(Hosts.of(other)));
     }
 
@@ -101,14 +102,15 @@ final class ClusterFlags {
     private static String listening(FlagValues flags) {
         return flags.list("listen-peer-urls").stream()
                 .map(url -> local(address(url, "listen-peer-urls")))
-                .filter(address -> !address.endsWith(":0"))
+                .filter(address -> Hosts.port(address) != 0)
                 .findFirst()
                 .orElse(DEFAULT_PEER);
     }
 
     /** Replaces the address of all interfaces, to which no node can connect. */
     private static String local(String address) {
-        return address.replaceFirst("^(0\\.0\\.0\\.0|\\[::])?:", "localhost:");
+        String host = Hosts.of(address);
+        return host.isEmpty() || Hosts.isWildcard(host) ? "localhost" + address.substring(host.length()) : address;
     }
 
     private static String address(String url, String flag) {

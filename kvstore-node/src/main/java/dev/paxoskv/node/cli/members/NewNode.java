@@ -5,6 +5,7 @@ import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.node.cli.client.EndpointOptions;
@@ -77,7 +78,7 @@ record NewNode(
     }
 
     private static String withHost(String announced, URI address) {
-        return announced.startsWith(":") ? Endpoints.host(address) + announced : announced;
+        return Hosts.withDefaultHost(announced, Endpoints.host(address));
     }
 
     MemberWire.NewMember asCandidate(String asName) {

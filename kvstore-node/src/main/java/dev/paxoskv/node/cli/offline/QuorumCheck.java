@@ -130,7 +130,16 @@ final class QuorumCheck {
                             + " program listens there, add --stopped-member "
                             + ShellWord.of(String.join(",", rejecting)));
         }
-        if (!result.silent().isEmpty() && !assumesStopped && !Boolean.parseBoolean(System.getenv(ASSUME_STOPPED))) {
+        if (assumesStopped || Boolean.parseBoolean(System.getenv(ASSUME_STOPPED))) {
+            return;
+        }
+        if (!result.unusable().isEmpty()) {
+            throw refusal(
+                    "cannot check whether the old members have stopped: no connection can be opened to the invalid"
+                            + " address " + String.join(", ", result.unusable()),
+                    "If you know that these members are lost or stopped, add --assume-stopped");
+        }
+        if (!result.silent().isEmpty()) {
             throw refusal(
                     "cannot check whether the old members have stopped: no answer came from "
                             + String.join(", ", result.silent()),

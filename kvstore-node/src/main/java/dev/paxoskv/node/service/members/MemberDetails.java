@@ -1,11 +1,11 @@
 package dev.paxoskv.node.service.members;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.service.members.AdminException.Kind;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The details of a member to add or update. Missing details are empty strings, or {@link MemberId#NONE}.
@@ -17,9 +17,6 @@ import java.util.regex.Pattern;
  * @param grpcAddress host:port for gRPC clients
  */
 public record MemberDetails(MemberId member, String name, String peerAddress, String httpAddress, String grpcAddress) {
-
-    private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.%]+]|[\\w.-]{1,253}):[0-9]{1,5}");
-    private static final int MAX_PORT = 65_535;
 
     /**
      * Checks the format of the details.
@@ -37,20 +34,12 @@ public record MemberDetails(MemberId member, String name, String peerAddress, St
     }
 
     private static void check(String what, String address) {
-        if (!address.isEmpty() && !isAddress(address)) {
+        if (!address.isEmpty() && !Hosts.isHostAndPort(address)) {
             throw new AdminException(
                     Kind.INVALID,
                     "'" + address + "' is not a valid address for " + what
                             + ": expected host:port with a host name or an IP address, such as node-4:3000");
         }
-    }
-
-    private static boolean isAddress(String address) {
-        if (!ADDRESS.matcher(address).matches()) {
-            return false;
-        }
-        int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-        return port >= 1 && port <= MAX_PORT;
     }
 
     boolean isComplete() {

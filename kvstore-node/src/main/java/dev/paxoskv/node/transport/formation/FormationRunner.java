@@ -13,6 +13,8 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,11 +33,16 @@ public final class FormationRunner {
     /** The longest time between two rounds of questions, in intervals. */
     private static final int MOST_INTERVALS = 16;
 
+    private static final int MOST_LOGGED_FAILURES = 100;
+
     private final Formation formation;
     private final PeerIdentify identify;
     private final Consumer<Genesis> store;
     private final Duration interval;
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
+
+    /** Each reason is logged once for each peer, because the rounds repeat it. */
+    private final Set<String> loggedFailures = ConcurrentHashMap.newKeySet();
 
     /** Held from a decision until it is durable, so that there is only one decision at a time. */
     private final Object deciding = new Object();
@@ -195,12 +202,23 @@ public final class FormationRunner {
         }
         long start = System.nanoTime();
         for (Formation.Question question : questions) {
-            var _ = identify.ask(question.address(), me, timeout).whenComplete((answer, _) -> {
+            var _ = identify.ask(question.address(), me, timeout).whenComplete((answer, failed) -> {
+                if (failed != null) {
+                    logFailure(question.address(), failed);
+                }
                 if (answer == null && System.nanoTime() - start >= timeout.toNanos()) {
                     timedOut.set(true);
                 }
                 events.add(new Event(question, answer));
             });
+        }
+    }
+
+    /** Peers start at different times, so only a failure that waiting cannot end is a warning. */
+    private void logFailure(String address, Throwable failed) {
+        String line = "cannot ask the node at " + address + " for its cluster: " + NoAnswer.reason(failed);
+        if (loggedFailures.size() < MOST_LOGGED_FAILURES && loggedFailures.add(line)) {
+            LOG.log(NoAnswer.of(failed) == NoAnswer.UNUSABLE ? Logger.Level.WARN : Logger.Level.INFO, line);
         }
     }
 

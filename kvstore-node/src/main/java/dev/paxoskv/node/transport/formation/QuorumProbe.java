@@ -1,6 +1,6 @@
 package dev.paxoskv.node.transport.formation;
 
-import com.google.common.base.Throwables;
+import dev.paxoskv.node.network.GrpcChannels;
 import dev.paxoskv.node.network.Sockets;
 import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
@@ -8,12 +8,8 @@ import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.PeerList;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.tls.ClientTls;
-import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,8 +49,9 @@ public final class QuorumProbe {
      *
      * @param rejecting the addresses at which something listens that gives no answer, usually because it needs a certificate
      * @param silent the addresses that neither answer nor refuse, as those of a lost, paused or cut-off machine
+     * @param unusable the addresses that cannot be called, although a node may listen there
      */
-    public record Result(List<Running> running, Set<String> rejecting, Set<String> silent) {}
+    public record Result(List<Running> running, Set<String> rejecting, Set<String> silent, Set<String> unusable) {}
 
     private record Question(String address, CompletableFuture<Introduction> answer) {}
 
@@ -82,7 +79,7 @@ public final class QuorumProbe {
     }
 
     private static PeerIdentify identify(EventLoopGroup thread, UnaryOperator<NettyChannelBuilder> security) {
-        return new PeerIdentify(address -> security.apply(NettyChannelBuilder.forTarget("dns:///" + address)
+        return new PeerIdentify(address -> security.apply(GrpcChannels.to(address)
                         .eventLoopGroup(thread)
                         .channelType(Sockets.connection())
                         .proxyDetector(_ -> null)
@@ -95,6 +92,7 @@ public final class QuorumProbe {
         Set<String> answering = new TreeSet<>();
         Set<String> rejecting = new TreeSet<>();
         Set<String> silent = new TreeSet<>();
+        Set<String> unusable = new TreeSet<>();
         for (Question question : questions) {
             try {
                 Introduction answer = question.answer().join();
@@ -103,31 +101,17 @@ public final class QuorumProbe {
                     running.add(new Running(question.address(), answer, theirs));
                 }
             } catch (CompletionException failure) {
-                if (isSilence(failure)) {
-                    silent.add(question.address());
-                } else if (!isVacant(failure)) {
-                    rejecting.add(question.address());
+                switch (NoAnswer.of(failure)) {
+                    case SILENT -> silent.add(question.address());
+                    case UNUSABLE -> unusable.add(question.address());
+                    case REJECTING -> rejecting.add(question.address());
+                    case VACANT -> {}
                 }
             }
         }
         rejecting.removeAll(answering);
         silent.removeAll(answering);
         silent.removeAll(rejecting);
-        return new Result(running, rejecting, silent);
-    }
-
-    /** A missing route or name says as little about a member as a timeout, because this machine may be the one that is cut off. */
-    private static boolean isSilence(Throwable failure) {
-        return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED
-                || Throwables.getCausalChain(failure).stream()
-                        .anyMatch(cause -> cause instanceof NoRouteToHostException
-                                || cause instanceof UnknownHostException
-                                || String.valueOf(cause.getMessage()).contains("Network is unreachable"));
-    }
-
-    /** Whether the connection was refused, or the address is one that no node can call. */
-    private static boolean isVacant(Throwable failure) {
-        return Throwables.getCausalChain(failure).stream()
-                .anyMatch(cause -> cause instanceof ConnectException || cause instanceof IllegalArgumentException);
+        return new Result(running, rejecting, silent, unusable);
     }
 }

@@ -43,7 +43,7 @@ public record TlsSpec(
                         + " them to the certificates that it requests.")
         @Size(max = 50) @ValidationRule(
                 value =
-                        "self.all(h, h.matches('^([A-Za-z0-9*][A-Za-z0-9.-]*|[0-9A-Fa-f]+:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$'))",
+                        "self.all(h, h.matches('^([A-Za-z0-9*][A-Za-z0-9.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$'))",
                 message = "tls.hosts are host names or IP addresses, without a scheme or port")
         @Nullable List<@Size(max = 253) String> hosts,
 

@@ -191,7 +191,7 @@ class ResourceDefinitionTest {
                 mode: CertManager
                 issuerRef: {name: ca, kind: ClusterIssuer}
                 allowPlaintext: true
-                hosts: [kv.example.org, 10.1.2.3, "fd00::1"]
+                hosts: [kv.example.org, 10.1.2.3, "fd00::1", "::1"]
                 request: {commonName: kv.example.org, keyAlgorithm: RSA, shortNames: false}
                 trustIssuerForClients: false
                 clientCaSecret: apps

@@ -60,7 +60,7 @@ public record FormationPlan(Mode mode, String name, int label, PeerList list, Li
     /** The peer addresses of the other listed nodes, and the seeds. */
     public List<String> contacts() {
         return Stream.concat(list.peers().stream().map(ListedPeer::peer), seeds.stream())
-                .filter(address -> !address.equals(own().peer()))
+                .filter(address -> !ListedPeer.same(address, own().peer()))
                 .toList();
     }
 

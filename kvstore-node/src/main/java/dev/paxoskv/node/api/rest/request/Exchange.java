@@ -1,5 +1,6 @@
 package dev.paxoskv.node.api.rest.request;
 
+import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.admission.CallMemory;
 import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.CredentialCheck;
@@ -19,6 +20,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -59,7 +61,7 @@ public final class Exchange {
         HttpServerRequest request = routing.request();
         Logins logins = services.logins();
         context = logins.areAudited()
-                ? logins.begin("rest", String.valueOf(request.remoteAddress()), request.method() + " " + request.uri())
+                ? logins.begin("rest", clientOf(request), request.method() + " " + request.uri())
                 : new RequestContext();
         connection = ClientConnection.of(HttpChannels.of(request.connection())).reportingTo(services.rejections());
         // Vert.x does not report each end, such as that of a response that closes its connection
@@ -306,5 +308,13 @@ public final class Exchange {
     /** Whether the response has ended, or the client has disconnected. */
     public boolean isOver() {
         return response().ended() || response().closed();
+    }
+
+    /** The address of the client, for the audit log. */
+    private static String clientOf(HttpServerRequest request) {
+        SocketAddress client = request.remoteAddress();
+        return client != null && client.isInetSocket()
+                ? Hosts.join(client.host(), client.port())
+                : String.valueOf(client);
     }
 }

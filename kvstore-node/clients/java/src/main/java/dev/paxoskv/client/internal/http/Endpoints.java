@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Endpoints {
     private static final int MOST = 100;
-    private static final int LAST_PORT = 65_535;
     private static final String EXAMPLE = "expected a URL such as http://localhost:4000";
     private static final Pattern ADDRESS =
             Pattern.compile("(?<host>\\[[^\\]]+\\]|[\\w.-]*)(?::(?<port>\\d{1,9}))?(?<path>/[^?#]*)?");
@@ -82,10 +81,10 @@ public final class Endpoints {
             return host;
         }
         int number = Integer.parseInt(port);
-        if (number < 1 || number > LAST_PORT) {
-            throw invalid(text, "the port must be from 1 to " + LAST_PORT);
+        if (number < 1 || number > Hosts.LAST_PORT) {
+            throw invalid(text, "the port must be from 1 to " + Hosts.LAST_PORT);
         }
-        return (host.isEmpty() ? "localhost" : host) + ":" + number;
+        return Hosts.join(host.isEmpty() ? "localhost" : host, number);
     }
 
     private static String path(String text, @Nullable String given) {
@@ -124,6 +123,11 @@ public final class Endpoints {
                     endpoint.getRawAuthority().substring(host(endpoint).length() + 1));
         }
         return isSecure(endpoint) ? 443 : 80;
+    }
+
+    /** Returns {@code HOST:PORT}, with the port of the scheme if the endpoint has none. */
+    public static String hostAndPort(URI endpoint) {
+        return Hosts.join(host(endpoint), port(endpoint));
     }
 
     private static IllegalArgumentException invalid(String text, String fix) {

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLProtocolException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +69,7 @@ final class HttpConnection implements Closeable, HttpBody.Connection {
             Routes.Resolver resolver)
             throws IOException {
         boolean secure = Endpoints.isSecure(endpoint);
-        String name = Endpoints.host(endpoint);
-        String host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name; // an IPv6 address
+        String host = Hosts.bare(Endpoints.host(endpoint));
         int port = Endpoints.port(endpoint);
         PacedSocket socket = connect(resolver, host, port, Math.min(millis(connectTimeout), millis(timeout)), direct);
         try {
@@ -132,8 +132,9 @@ final class HttpConnection implements Closeable, HttpBody.Connection {
         } catch (SSLHandshakeException e) {
             throw e;
         } catch (IOException e) { // such as a timeout; no request was sent yet
+            boolean speaksTls = e instanceof SSLProtocolException;
             SSLHandshakeException failure = new SSLHandshakeException(
-                    e.getMessage() + "; for a node without TLS, write http:// before its address");
+                    e.getMessage() + (speaksTls ? "" : "; for a node without TLS, write http:// before its address"));
             failure.initCause(e);
             throw failure;
         }
