@@ -1,32 +1,42 @@
 package dev.paxoskv.node.config;
 
+import dev.paxoskv.client.internal.input.TextReader;
 import io.quarkus.runtime.annotations.StaticInitSafe;
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import io.smallrye.config.SysPropConfigSource;
+import io.smallrye.config.common.utils.ConfigSourceUtil;
 import java.io.IOException;
 import java.io.StringReader;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
- * Guards the files that Quarkus reads from the working directory, which other programs may share. Quarkus loads this class as
- * a service, because it reads them again when it starts.
+ * Guards the files that Quarkus reads from the working directory, which other programs may share. Quarkus reads them as plain
+ * UTF-8, so this class supplies the settings of a file that was saved in another way. Quarkus loads this class as a service,
+ * because it reads the files again when it starts.
  */
 @StaticInitSafe
 public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
-    private static final Pattern SOURCE = Pattern.compile("PropertiesConfigSource\\[source=file:(/.*)]");
+    private static final String PROPERTIES = "config/application.properties";
+    private static final int MAX_CHARS = 4 << 20;
+
+    /** Each is one above the priority that Quarkus gives to its own reading of the file. */
+    private static final int VARIABLES_ORDINAL = 296;
+
+    private static final int PROPERTIES_ORDINAL = 261;
+
     private static final Pattern OWN_SETTING = Pattern.compile("(?im)^\\W*(paxoskv|quarkus)[._]");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^\\h*(?:export\\h+)?(PAXOSKV_\\w+)\\h*=(.*)");
 
@@ -47,12 +57,18 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
     }
 
     static void guard(SmallRyeConfigBuilder builder, Path directory) {
-        Path properties = directory.resolve("config/application.properties");
+        Path properties = directory.resolve(PROPERTIES);
         if (parse(text(properties)).isEmpty()) {
             throw malformed(properties);
         }
+        unlessPlain(properties)
+                .map(read -> new PropertiesConfigSource(read, properties.toString(), PROPERTIES_ORDINAL))
+                .ifPresent(builder::withSources);
         String variables = text(directory.resolve(".env"));
         if (parse(variables).isPresent()) {
+            unlessPlain(directory.resolve(".env"))
+                    .map(read -> new EnvConfigSource(read, VARIABLES_ORDINAL))
+                    .ifPresent(builder::withSources);
             return;
         }
         if (OWN_SETTING.matcher(variables).find()) {
@@ -69,22 +85,24 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
                 "cannot read the settings in " + file + ": a backslash before u begins an escape; write it twice");
     }
 
-    /** Quarkus' parser can lose a line after one that ends with a carriage return alone. Java's does not. */
-    static void checkLineEnds(ConfigSource source, SettingProblems problems) {
-        Matcher name = SOURCE.matcher(source.getName());
-        if (!name.matches()) {
-            return;
-        }
-        Path file = Path.of(URLDecoder.decode(
-                name.group(1).replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8));
-        List<String> lost = parse(text(file)).orElseGet(Properties::new).stringPropertyNames().stream()
-                .filter(key -> key.startsWith(SettingNames.PREFIX) && source.getValue(key) == null)
-                .sorted()
-                .toList();
-        if (!lost.isEmpty()) {
-            problems.reject("cannot read the settings " + lost + " in " + file + ": save the file with Unix line ends"
-                    + (lost.contains(SettingNames.PREFIX + "data") ? SettingSources.keepData("data") : ""));
-        }
+    /** Returns the settings of a file with a byte order mark, in UTF-16, or with carriage returns alone as line ends. */
+    private static Optional<Map<String, String>> unlessPlain(Path file) {
+        String text = text(file);
+        return text.equals(plainText(file).replace("\r\n", "\n"))
+                ? Optional.empty()
+                : parse(text).map(ConfigSourceUtil::propertiesToMap);
+    }
+
+    /** Returns whether a value is from a file that is not plain UTF-8. */
+    static boolean hasSupplied(ConfigValue value) {
+        return Set.of(VARIABLES_ORDINAL, PROPERTIES_ORDINAL).contains(value.getConfigSourceOrdinal());
+    }
+
+    /** Returns whether the properties file in the working directory has a setting, such as {@code paxoskv.data}. */
+    public static boolean isInProperties(String property) {
+        return parse(text(Path.of(PROPERTIES)))
+                .filter(read -> read.containsKey(property))
+                .isPresent();
     }
 
     /**
@@ -96,15 +114,15 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
         String text = text(file);
         Properties read = parse(text).orElseGet(Properties::new);
         Map<String, String> variables = new HashMap<>(environment);
-        // a byte order mark and the other bytes of UTF-16 hide names from Quarkus
+        // in a file with invalid bytes, a byte order mark and the other bytes of UTF-16 hide names
         for (Matcher line = ASSIGNMENT.matcher(text.replaceAll("[\\x00\\x{FEFF}\\x{FFFD}]", "")); line.find(); ) {
             String name = line.group(1);
             variables.putIfAbsent(name, read.getProperty(name, line.group(2)));
             if (!read.containsKey(name) && !environment.containsKey(name)) {
                 Variables.settingOf(name)
                         .ifPresent(setting -> problems.reject("cannot read " + name + " in " + file
-                                + ": its line must neither begin with 'export' or a byte order mark, nor follow one that"
-                                + " ends with a backslash, and the file must be UTF-8"
+                                + ": its line must neither begin with 'export', nor follow one that ends with a"
+                                + " backslash, and the file must be UTF-8 or UTF-16"
                                 + SettingSources.keepData(setting)));
             }
         }
@@ -113,6 +131,15 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
 
     /** Empty unless it is a readable file. A pipe could be read only once. */
     private static String text(Path file) {
+        try {
+            return Files.isRegularFile(file) ? TextReader.readString(file, MAX_CHARS) : "";
+        } catch (IOException _) {
+            return plainText(file).replaceAll("\r\n?", "\n"); // Quarkus accepts invalid bytes, as in a comment
+        }
+    }
+
+    /** Returns the text that Quarkus reads. */
+    private static String plainText(Path file) {
         try {
             return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
         } catch (IOException _) {

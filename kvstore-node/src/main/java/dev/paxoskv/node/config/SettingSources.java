@@ -8,6 +8,7 @@ import io.smallrye.config.Expressions;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SysPropConfigSource;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -55,15 +56,16 @@ public final class SettingSources {
         SmallRyeConfig config;
         try {
             config = sources.addDiscoveredConverters()
-                    .withInterceptors(new WithoutCarriageReturn())
+                    .withInterceptors(new WithoutFinalSpace())
                     .withMapping(NodeSettings.class)
                     .build();
         } catch (ConfigValidationException invalid) {
             throw new ConfigException(SettingErrors.of(invalid));
         }
         SettingProblems problems = new SettingProblems(warnings);
-        config.getConfigSources().forEach(source -> checkEncoding(source, problems));
-        config.getConfigSources().forEach(source -> SettingFiles.checkLineEnds(source, problems));
+        for (ConfigSource source : config.getConfigSources()) {
+            PropertyKeys.check(source, name -> given(config, name).isPresent(), problems);
+        }
         Map<String, String> variables =
                 SettingFiles.withDotEnv(Path.of(System.getProperty("user.dir")), environment, problems);
         Variables.check(variables, name -> given(config, name).filter(value -> !value.isEmpty()), problems);
@@ -89,14 +91,29 @@ public final class SettingSources {
                     .ifPresent(written -> problems.reject(setting + " names a variable that is not set in \"" + written
                             + "\": set the variable, or remove the setting" + keepData(name)));
         } else if (!value.get().isEmpty()) {
-            boolean isArgument = config.getConfigValue(setting).getConfigSourceOrdinal() == SysPropConfigSource.ORDINAL;
-            checkText(name, value.get(), isArgument, problems);
+            ConfigValue found = config.getConfigValue(setting);
+            checkText(name, value.get(), isArgument(found), problems);
             checkUnit(name, value.get().strip(), problems);
+            if (setting.equals(DATA) && SettingFiles.hasSupplied(found)) {
+                checkDataElsewhere(value.get(), problems);
+            }
         } else if (SettingNames.isEssential(name) || NEVER_EMPTY.contains(name)) {
             problems.reject(setting + " is empty; give it a value, or remove it to use the default" + keepData(name));
         } else {
             problems.warn(setting + " is empty, and is ignored");
         }
+    }
+
+    private static boolean isArgument(ConfigValue value) {
+        return value.getConfigSourceOrdinal() == SysPropConfigSource.ORDINAL;
+    }
+
+    /** Release 0.5.0 overlooks a setting behind a byte order mark, so the node may have stored its data by the default. */
+    private static void checkDataElsewhere(String data, SettingProblems problems) {
+        PathSettings.dataElsewhere(Path.of(System.getProperty("user.dir")), data)
+                .ifPresent(other -> problems.reject(DATA + " names " + data + ", which has no data, but " + other
+                        + " has the data of a node. If it belongs to this node, move it to " + data
+                        + ". Otherwise save the file of the settings as UTF-8 without a byte order mark"));
     }
 
     /**
@@ -110,6 +127,9 @@ public final class SettingSources {
         boolean hasRest = value.matches("(?s).*\\s#.*") || (isData && value.endsWith(" "));
         if (isData && value.endsWith("\r")) {
             problems.reject(DATA + " ends with a carriage return: save the file that sets it with Unix line ends"
+                    + keepData(name));
+        } else if (value.contains("\ufffd") && SettingNames.isEssential(name)) {
+            problems.reject(setting + " has bytes that are not UTF-8: save the file that sets it as UTF-8"
                     + keepData(name));
         } else if (value.matches("([\"']).*\\1") || (hasRest && !isArgument)) {
             String message = setting + " has quotes, a comment or a final space, which count as part of its value";
@@ -141,32 +161,26 @@ public final class SettingSources {
                 : "";
     }
 
-    /** Quarkus reads a properties file as plain UTF-8, so a byte order mark or UTF-16 becomes part of the names. */
-    private static void checkEncoding(ConfigSource source, SettingProblems problems) {
-        for (String name : source.getPropertyNames()) {
-            String visible = name.replaceAll("[^!-~]", "");
-            if (!name.startsWith(SettingNames.PREFIX) && visible.startsWith(SettingNames.PREFIX)) {
-                problems.reject("cannot read " + visible + " in "
-                        + source.getName().replaceFirst("^\\w+\\[source=(?:file:)?(.*)]$", "$1")
-                        + ": save the file as UTF-8 without a byte order mark"
-                        + keepData(visible.substring(SettingNames.PREFIX.length())));
-            }
-        }
-    }
-
-    /**
-     * A file of variables with Windows line ends leaves a carriage return at the end of each value. The data directory keeps
-     * it and is rejected, because the node's data may be in a directory with either name.
-     */
-    private static final class WithoutCarriageReturn implements ConfigSourceInterceptor {
+    /** Removes what editors leave at the end of a line, and the carriage return of a file of variables from Windows. */
+    private static final class WithoutFinalSpace implements ConfigSourceInterceptor {
         @Override
         public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
             ConfigValue found = context.proceed(name);
             String value = found == null ? null : found.getValue();
-            if (found == null || value == null || !value.endsWith("\r") || name.equals(DATA)) {
+            if (found == null || value == null || (name.equals(DATA) && mayHaveData(value))) {
                 return found;
             }
-            return found.withValue(value.substring(0, value.length() - 1));
+            boolean isMeant = isArgument(found)
+                    || value.isBlank()
+                    || !name.startsWith(SettingNames.PREFIX)
+                    || name.endsWith("-prefix");
+            String rest = isMeant ? value.replaceFirst("\r\\z", "") : value.stripTrailing();
+            return rest.equals(value) ? found : found.withValue(rest);
+        }
+
+        /** Such a value stays and is rejected, because the node's data may be in a directory with either name. */
+        private static boolean mayHaveData(String directory) {
+            return directory.endsWith("\r") || new File(directory).exists();
         }
     }
 }

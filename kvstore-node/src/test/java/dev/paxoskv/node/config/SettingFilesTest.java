@@ -3,12 +3,13 @@ package dev.paxoskv.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingFilesTest {
+    private static final String STORE = "paxoskv.mv";
+
     private final SmallRyeConfigBuilder sources = new SmallRyeConfigBuilder();
     private final SettingProblems problems = new SettingProblems(_ -> {});
 
@@ -45,11 +48,28 @@ class SettingFilesTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void rejectsASettingThatTheEncodingHides(String encoding) throws IOException {
+    void readsTheFilesThatWindowsSaves(String encoding) throws IOException {
+        Files.createDirectory(directory.resolve("config"));
+        Charset charset = Charset.forName(encoding);
+        Files.writeString(directory.resolve(".env"), "\ufeffPAXOSKV_NAME=a\r\nPAXOSKV_AUDIT_FILE=log\r\n", charset);
         Files.writeString(
-                directory.resolve(".env"),
-                Character.toString(0xFEFF) + "PAXOSKV_TLS_CLIENT_CERT_AUTH=true\n",
-                Charset.forName(encoding));
+                directory.resolve("config/application.properties"),
+                "\ufeffpaxoskv.compaction.retention=2h\r\npaxoskv.name=b\r\n",
+                charset);
+
+        NodeConfig config = read();
+
+        assertThat(config.name()).isEqualTo("a");
+        assertThat(config.auditFile()).contains(Path.of("log"));
+        assertThat(config.retention()).hasHours(2);
+        SettingFiles.withDotEnv(directory, Map.of(), problems);
+        problems.requireNone();
+    }
+
+    @Test
+    void rejectsASettingThatIsHiddenInAFileWithInvalidBytes() throws IOException {
+        Path file = Files.writeString(directory.resolve(".env"), "\ufeffPAXOSKV_TLS_CLIENT_CERT_AUTH=true\n#");
+        Files.write(file, new byte[] {(byte) 0xF6}, StandardOpenOption.APPEND);
         SettingFiles.withDotEnv(directory, Map.of(), problems);
         assertThatThrownBy(problems::requireNone).hasMessageContaining("cannot read PAXOSKV_TLS_CLIENT_CERT_AUTH");
     }
@@ -71,10 +91,29 @@ class SettingFilesTest {
     }
 
     @Test
-    void rejectsASettingThatIsLostAfterACarriageReturn() throws IOException {
-        Path file = Files.writeString(directory.resolve("a b+.properties"), "# node\rpaxoskv.name=a\rpaxoskv.data=d\r");
-        sources.withSources(new PropertiesConfigSource(file.toUri().toURL()));
-        assertThatThrownBy(() -> NodeConfig.read(sources, Map.of(), _ -> {}))
-                .hasMessageContainingAll("paxoskv.data", "Unix line ends");
+    void readsLinesThatEndWithACarriageReturnAlone() throws IOException {
+        Files.createDirectory(directory.resolve("config"));
+        Files.writeString(
+                directory.resolve("config/application.properties"),
+                "# größe\rpaxoskv.name=a\rpaxoskv.compaction.retention=2h\r",
+                StandardCharsets.ISO_8859_1);
+        NodeConfig config = read();
+        assertThat(config.name()).isEqualTo("a");
+        assertThat(config.retention()).hasHours(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data/single", "default.etcd"})
+    void findsDataThatANodeHasStoredWithoutItsSetting(String usual) throws IOException {
+        assertThat(PathSettings.dataElsewhere(directory, "volume")).isEmpty();
+        Files.createDirectories(directory.resolve(usual).resolve(STORE));
+        assertThat(PathSettings.dataElsewhere(directory, "volume")).contains(directory.resolve(usual));
+        Files.createDirectories(directory.resolve("volume").resolve(STORE));
+        assertThat(PathSettings.dataElsewhere(directory, "volume")).isEmpty();
+    }
+
+    private NodeConfig read() {
+        SettingFiles.guard(sources, directory);
+        return NodeConfig.read(sources, Map.of(), _ -> {});
     }
 }

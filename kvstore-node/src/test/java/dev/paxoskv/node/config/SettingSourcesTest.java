@@ -74,7 +74,7 @@ class SettingSourcesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a$$b", "a${HOME}b", "vol${x}", "a$", "a\\$b", "a\\", "${a::b}", "a$}"})
+    @ValueSource(strings = {"a$$b", "a${HOME}b", "vol${x}", "a$", "a\\$b", "a\\", "a${a::b}", "a$}"})
     void aLiteralValueIsNotExpanded(String text) {
         assertThat(expanded(Map.of("paxoskv.data", SettingSources.literal(text)))
                         .dataDirectory())
@@ -82,9 +82,59 @@ class SettingSourcesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\"d\"", "'d'", "d # mine", "d ", "d\r"})
+    @ValueSource(strings = {"", "\"d\"", "'d'", "d # mine", "d\ufffd", "d\r"})
     void rejectsADirectoryWithWhatOnlyAShellWouldRemove(String value) {
         rejects("first move its data to the intended directory", "DATA=" + value);
+    }
+
+    @Test
+    void dropsFinalSpacesUnlessADirectoryHasThem() throws IOException {
+        Path data = directory.resolve("d");
+        NodeConfig config = config("DATA=" + data + " ", "NAME=a \t", "AUDIT_FILE=audit.log ");
+        assertThat(config.dataDirectory()).isEqualTo(data);
+        assertThat(config.name()).isEqualTo("a");
+        assertThat(config.auditFile()).contains(Path.of("audit.log"));
+
+        Files.createDirectory(directory.resolve("d "));
+        rejects("first move its data to the intended directory", "DATA=" + data + " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DATA=~/kv", "DATA=$HOME/kv", "DATA=/home/$USER", "DATA=/a/$(POD)", "AUDIT_FILE=~/log"})
+    void rejectsAPathThatOnlyAShellWouldExpand(String variable) {
+        rejects("only a shell expands", variable);
+    }
+
+    @Test
+    void keepsSuchAPathIfItExists() throws IOException {
+        config("DATA=backup~/a$b");
+        assertThat(warnings).isEmpty();
+
+        Path data = Files.createDirectory(directory.resolve("$USER"));
+        assertThat(config("DATA=" + data).dataDirectory()).isEqualTo(data);
+        assertThat(warnings).singleElement().asString().contains("first move its data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "login.root-password-file, login.root-password-file",
+        "login.rootPasswordFile, login.root-password-file",
+        "PAXOSKV_DATA, data",
+        "data_dir, data",
+        "Paxoskv.name, name",
+        "cluster.members, cluster.members"
+    })
+    void rejectsASettingInAnotherSpelling(String key, String setting) {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> fromProperties(key + "=x"))
+                .withMessageContainingAll(key + " in " + directory, "write paxoskv." + setting + ",");
+    }
+
+    @Test
+    void acceptsTheKeysOfOtherProgramsAndOfExpressions() throws IOException {
+        NodeConfig config = fromProperties("server.port=80\nname=shop\ndata=d\npaxoskv.data=${data}/kv");
+        assertThat(config.dataDirectory()).isEqualTo(Path.of("d/kv"));
+        assertThat(warnings).singleElement().asString().contains("write paxoskv.name");
     }
 
     @Test
@@ -264,6 +314,15 @@ class SettingSourcesTest {
         return new SmallRyeConfigBuilder()
                 .addDefaultInterceptors()
                 .withSources(new PropertiesConfigSource(properties, "test", 100));
+    }
+
+    private NodeConfig fromProperties(String text) throws IOException {
+        Path file = Files.writeString(directory.resolve("application.properties"), text);
+        return NodeConfig.read(
+                expanding(Map.of())
+                        .withSources(new PropertiesConfigSource(file.toUri().toURL())),
+                Map.of(),
+                warnings::add);
     }
 
     private NodeConfig expanded(Map<String, String> properties) {

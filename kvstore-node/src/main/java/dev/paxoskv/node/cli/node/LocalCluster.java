@@ -8,10 +8,10 @@ import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.config.SettingFiles;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -161,7 +160,8 @@ final class LocalCluster {
         }
         ProcessBuilder builder = new ProcessBuilder(command);
         Path retention = data.resolve(RETENTION_FILE);
-        if (Files.exists(retention) && !isRetentionInProperties()) {
+        // a variable would override the user's file
+        if (Files.exists(retention) && !SettingFiles.isInProperties("paxoskv.compaction.retention")) {
             builder.environment()
                     .putIfAbsent(
                             "PAXOSKV_COMPACTION_RETENTION",
@@ -172,18 +172,6 @@ final class LocalCluster {
                 .start();
         process.getOutputStream().close();
         return new LocalNode(index, process.toHandle(), process, log(index));
-    }
-
-    /** A variable would override the user's file. */
-    private static boolean isRetentionInProperties() throws IOException {
-        Path file = Path.of("config", "application.properties");
-        Properties settings = new Properties();
-        if (Files.isRegularFile(file)) {
-            try (InputStream in = Files.newInputStream(file)) {
-                settings.load(in);
-            }
-        }
-        return settings.containsKey("paxoskv.compaction.retention");
     }
 
     /**
