@@ -15,6 +15,7 @@ import dev.paxoskv.node.service.auth.RootPassword;
 import dev.paxoskv.node.service.auth.TokenOptions;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.RequestSize;
+import dev.paxoskv.node.storage.EtcdDirectory;
 import dev.paxoskv.node.storage.StorageListener;
 import dev.paxoskv.node.storage.StorageOptions;
 import dev.paxoskv.node.tls.TlsOptions;
@@ -123,8 +124,13 @@ public record NodeConfig(
         NodeSettings settings = SettingSources.read(sources, environment, warnings);
         try {
             Topology topology = topology(settings);
+            PathSettings.requireExpanded("data", topology.data(), warnings);
+            settings.auditFile().ifPresent(file -> PathSettings.requireExpanded("audit-file", file, warnings));
             StorageOptions storage = storage(settings.storage());
             FormationPlan formation = ClusterSettings.plan(settings, topology, warnings);
+            // any other node may belong to a cluster that has the password already
+            boolean foundsAlone = isAlone(formation) && !EtcdDirectory.hasOwnData(topology.data());
+            settings.login().rootPasswordFile().ifPresent(foundsAlone ? RootPassword::readNew : RootPassword::read);
             TlsSettings.Sides tls = TlsSettings.read(settings, topology.self(), warnings);
             Binds binds = Binds.of(
                     topology, settings, tls.clients().isPresent(), tls.peers().isPresent());
@@ -209,7 +215,6 @@ public record NodeConfig(
     }
 
     private static TokenOptions tokens(NodeSettings.Login login, RequiredLogin required) {
-        login.rootPasswordFile().ifPresent(RootPassword::read);
         Path signing = login.privateKeyFile().orElse(null);
         return new TokenOptions(
                 login.ttl(),
@@ -386,7 +391,11 @@ public record NodeConfig(
 
     /** Whether the settings name no other node, and no cluster to join. */
     public boolean isAlone() {
-        return peers().size() == 1
+        return isAlone(formation);
+    }
+
+    private static boolean isAlone(FormationPlan formation) {
+        return formation.list().peers().size() == 1
                 && formation.mode() == FormationPlan.Mode.STATIC
                 && formation.seeds().isEmpty();
     }

@@ -58,7 +58,7 @@ public final class NewPasswordOptions {
             return password;
         }
         if (file != null || !interactive) {
-            return PasswordFile.read(new TextInput(console, file != null ? file : TextInput.STANDARD_INPUT));
+            return PasswordFile.readNew(new TextInput(console, file != null ? file : TextInput.STANDARD_INPUT));
         }
         String typed = terminal.apply("New password of " + user + ": ");
         if (!typed.equals(terminal.apply("Repeat the password: "))) {

@@ -3,6 +3,7 @@ package dev.paxoskv.node.service.auth;
 import static dev.paxoskv.node.statemachine.AuthState.ROOT;
 
 import dev.paxoskv.client.internal.input.TextReader;
+import dev.paxoskv.node.input.PasswordText;
 import dev.paxoskv.node.replica.OwnWrites;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
@@ -90,11 +91,8 @@ public final class RootPassword {
      */
     public static String read(Path file) {
         try {
-            List<String> lines = TextReader.readString(file, MAX_CHARS)
-                    .lines()
-                    .filter(line -> !line.isEmpty())
-                    .toList();
-            if (lines.size() != 1 || lines.getFirst().isBlank()) {
+            List<String> lines = PasswordText.lines(TextReader.readString(file, MAX_CHARS));
+            if (lines.size() != 1) {
                 throw new IllegalArgumentException(file + " must have the password of root on one line");
             }
             return lines.getFirst();
@@ -102,6 +100,18 @@ public final class RootPassword {
             throw new IllegalArgumentException(
                     "cannot read the password of root from " + file + ": " + failure, failure);
         }
+    }
+
+    /** The same for a password that no cluster has yet, which must not begin or end with white space. */
+    public static String readNew(Path file) {
+        return unpadded(read(file), file);
+    }
+
+    private static String unpadded(String password, Path file) {
+        if (PasswordText.isPadded(password)) {
+            throw new IllegalArgumentException(PasswordText.paddedIn(file.toString()) + "; remove it");
+        }
+        return password;
     }
 
     /** Checks in the background, until the tasks are closed. */
@@ -175,11 +185,11 @@ public final class RootPassword {
             write(login, new Operation.DeleteUser(name));
             user = null;
         }
-        byte[] hash = user == null ? passwords.hash(password) : user.password();
+        byte[] hash = user == null ? passwords.hash(unpadded(password, file)) : user.password();
         if (user == null) {
             write(login, new Operation.AddUser(name, hash));
         } else if (!passwords.matches(password, hash)) {
-            hash = passwords.hash(password);
+            hash = passwords.hash(unpadded(password, file));
             write(login, new Operation.ChangePassword(name, hash));
             LOG.infof("changed the password of %s to the one in %s", name, file);
         }

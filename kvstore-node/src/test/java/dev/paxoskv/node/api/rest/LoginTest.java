@@ -39,8 +39,10 @@ class LoginTest extends CommandTestBase {
     void readsThePasswordFromAFileOrStandardInput(@TempDir Path files) throws IOException {
         Path file = Files.writeString(files.resolve("password"), "\ufeff pä:ss \r\n", UTF_16LE);
 
-        line("", "get k --user ann --password-file " + file);
-        line("word\n", "get k --user ann --password-file -");
+        assertThat(line("", "get k --user ann --password-file " + file).errors())
+                .contains("ends with white space");
+        assertThat(line("word\n \n", "get k --user ann --password-file -").errors())
+                .doesNotContain("white space");
 
         assertThat(node.authorizations()).containsExactly(basic("ann: pä:ss "), basic("ann:word"));
     }

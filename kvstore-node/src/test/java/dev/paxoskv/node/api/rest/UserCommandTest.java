@@ -104,4 +104,15 @@ class UserCommandTest extends CommandTestBase {
         }
         assertThat(node.requests()).isEmpty();
     }
+
+    @Test
+    void aNewPasswordFromAFileHasNoWhiteSpaceAroundIt() {
+        CommandLineRun run = line("s3cret \n", "user add ann --new-password-file -");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.errors()).contains("ends with white space").doesNotContain("s3cret");
+        assertThat(node.requests()).isEmpty();
+        assertThat(line("two words\n", "user add ann --new-password-file -").exitCode())
+                .isZero();
+    }
 }

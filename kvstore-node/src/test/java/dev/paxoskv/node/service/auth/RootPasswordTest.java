@@ -114,6 +114,38 @@ class RootPasswordTest {
     }
 
     @Test
+    void doesNotApplyAPasswordWithWhiteSpaceAroundIt() throws IOException {
+        RootPassword member = start("a", "old");
+        file("a", "new \n");
+        checkTenTimes(member);
+        assertThat(opensWith("old")).isTrue();
+        assertThat(warnings).singleElement().asString().contains("ends with white space");
+        file("a", "new words\n");
+        checkTenTimes(member);
+        assertThat(opensWith("new words")).isTrue();
+    }
+
+    @Test
+    void keepsSuchAPasswordIfTheClusterHasIt() throws IOException {
+        write(new Operation.AddUser("root", passwords.hash("old ")));
+        checkTenTimes(start("a", "old \n"));
+        assertThat(opensWith("old ")).isTrue();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void suchAPasswordStopsOnlyANodeThatFoundsAClusterAlone() throws IOException {
+        Path file = file("a", "secret\u00a0\n");
+        Path data = directory.resolve("data");
+        assertThatThrownBy(() -> configWith(file, "paxoskv.data", data.toString()))
+                .hasMessageContaining("ends with white space");
+
+        configWith(file, "paxoskv.cluster.seeds", "other:3000");
+        Files.createDirectories(data.resolve("paxoskv.mv"));
+        configWith(file, "paxoskv.data", data.toString());
+    }
+
+    @Test
     void repeatsAFailedAttempt() throws IOException {
         store.failWith(RequestException.Kind.NOT_SERVING);
         RootPassword member = start("a", "secret");
@@ -149,7 +181,7 @@ class RootPasswordTest {
 
     @Test
     void readsOneLine() throws IOException {
-        for (String text : List.of(" pä:ss ", " pä:ss \n", "\uFEFF pä:ss \r\n\r\n")) {
+        for (String text : List.of(" pä:ss ", " pä:ss \n \t\n", "\uFEFF pä:ss \r\n\r\n")) {
             assertThat(RootPassword.read(file("a", text))).isEqualTo(" pä:ss ");
         }
         for (String text : List.of("", " \n", "one\ntwo")) {
@@ -172,7 +204,11 @@ class RootPasswordTest {
     }
 
     private static NodeConfig configWith(Path file) {
-        Map<String, String> settings = Map.of("paxoskv.login.root-password-file", file.toString());
+        return configWith(file, "paxoskv.name", "a");
+    }
+
+    private static NodeConfig configWith(Path file, String setting, String value) {
+        Map<String, String> settings = Map.of("paxoskv.login.root-password-file", file.toString(), setting, value);
         return NodeConfig.read(
                 new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(settings, "test", 100)),
                 Map.of(),
