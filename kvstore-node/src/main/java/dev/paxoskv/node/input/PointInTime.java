@@ -10,6 +10,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -77,13 +78,26 @@ public sealed interface PointInTime {
         return Parser.read(text, clock);
     }
 
+    /** The same in the time zone of this machine. Rejects a local time that {@code date} would show differently. */
+    static PointInTime parseLocal(String text) {
+        ZoneId zone = ZoneId.systemDefault();
+        PointInTime point = parse(text, Clock.system(zone));
+        if (point instanceof Time(Instant time) && Parser.isLocal(text)) {
+            SystemZone.offsetAt(time).ifPresent(shown -> Parser.requireOffset(text, time.atZone(zone), shown));
+        }
+        return point;
+    }
+
     /** The rules of {@link #parse}. */
     final class Parser {
 
         private static final Pattern REVISION = Pattern.compile("\\d+");
         private static final Pattern TIME = Pattern.compile("(?:(?<date>\\d{4}-\\d\\d-\\d\\d)[T ])?"
                 + "(?<hour>\\d\\d?)(?<rest>:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?)"
-                + "(?: ?(?<offset>Z|UTC|[+-]\\d\\d:?\\d\\d))?(?: \\([\\w ]+ (?:AGO|FROM NOW)\\))?");
+                + "(?: ?(?<offset>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?)"
+                // Go adds the abbreviation of the zone, and the monotonic clock
+                + "(?:(?<=\\d{4}) (?:[A-Z]{3,5}|[+-]\\d{2,4})(?: M=[+-][\\d.]+)?)?)?"
+                + "(?: \\([\\w ]+ (?:AGO|FROM NOW)\\))?");
         private static final String AGO = " AGO";
 
         private Parser() {}
@@ -112,6 +126,21 @@ public sealed interface PointInTime {
                 return new Time(instant(text, time, clock));
             } catch (DateTimeException impossible) {
                 throw invalid(text, "is not a valid date or time of day");
+            }
+        }
+
+        private static boolean isLocal(String text) {
+            Matcher time = TIME.matcher(text.strip().toUpperCase(Locale.ROOT));
+            return time.matches() && time.group("offset") == null;
+        }
+
+        private static void requireOffset(String text, ZonedDateTime read, ZoneOffset shown) {
+            if (!shown.equals(read.getOffset())) {
+                throw invalid(
+                        text,
+                        "is in an unclear time zone: 'date' has the offset " + shown + ", but Java has "
+                                + read.getZone() + ". Write " + text.strip() + shown
+                                + ", or set TZ to a name such as Europe/Berlin");
             }
         }
 

@@ -84,8 +84,7 @@ public final class ArchiveInput {
     /** Reads the value of an option that is a point in time. */
     static Optional<PointInTime> point(String option, @Nullable String text) {
         try {
-            return Optional.ofNullable(text)
-                    .map(given -> PointInTime.parse(given, Clock.system(ZoneId.systemDefault())));
+            return Optional.ofNullable(text).map(PointInTime::parseLocal);
         } catch (IllegalArgumentException invalid) {
             throw new CommandFailure(ExitCode.USAGE, "invalid " + option + ": " + invalid.getMessage());
         }

@@ -7,8 +7,6 @@ import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.input.PointInTime;
-import java.time.Clock;
-import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -27,7 +25,7 @@ public final class PointArguments {
         @Override
         public PointInTime convert(String text) {
             try {
-                return PointInTime.parse(text, Clock.system(ZoneId.systemDefault()));
+                return PointInTime.parseLocal(text);
             } catch (IllegalArgumentException invalid) {
                 throw new TypeConversionException(invalid.getMessage());
             }
