@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.usage.PrefixOption;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Selection;
 import java.util.Objects;
@@ -43,7 +44,7 @@ final class SelectionOptions {
 
     /** Whether the prefix selects all keys although the user has not said so, as with a variable that is not set. */
     boolean hasEmptyPrefix() {
-        return prefix != null && prefix.isEmpty() && !all;
+        return "".equals(PrefixOption.prefix(key, prefix)) && !all;
     }
 
     boolean isGiven() {
@@ -51,14 +52,16 @@ final class SelectionOptions {
     }
 
     Selection selection() {
-        if (key != null && (prefix != null || key.isEmpty())) {
+        String single = PrefixOption.key(key, prefix);
+        String below = PrefixOption.prefix(key, prefix);
+        if (single != null && (below != null || single.isEmpty())) {
             throw new CommandFailure(ExitCode.USAGE, "give either a KEY that is not empty, or --prefix");
         }
-        String start = key != null ? key : Objects.requireNonNullElse(prefix, "");
+        String start = single != null ? single : Objects.requireNonNullElse(below, "");
         if (all && !start.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "--all selects all keys: omit KEY and --prefix");
         }
-        return new Selection(start.getBytes(UTF_8), key != null, onlyDeleted, undo != null);
+        return new Selection(start.getBytes(UTF_8), single != null, onlyDeleted, undo != null);
     }
 
     /** Returns the older state: the value of the command's own option, or the state before the revision to undo. */

@@ -40,6 +40,13 @@ class HabitsTest {
             keys --endpoints URL --prefix -x                | GET /api/v1/kv?prefix=-x&keys_only=true&limit=1000
             watch app/ --prefix --endpoints URL             | GET /api/v1/watch?prefix=app%2F
             --endpoints URL role grant-permission r read a --prefix | PUT /api/v1/auth/roles/r/permissions?access=read&prefix=a
+            --endpoints URL role grant-permission r --prefix=true read a  | PUT /api/v1/auth/roles/r/permissions?access=read&prefix=a
+            --endpoints URL role grant-permission r --prefix=false read a | PUT /api/v1/auth/roles/r/permissions?access=read&key=a
+            --endpoints URL role grant-permission r read --prefix=true    | PUT /api/v1/auth/roles/r/permissions?access=read&prefix=true
+            --endpoints URL role revoke-permission r a --prefix=true      | DELETE /api/v1/auth/roles/r/permissions?prefix=a
+            --endpoints URL watch --prefix=true app/        | GET /api/v1/watch?prefix=app%2F
+            --endpoints URL watch --prefix=false app        | GET /api/v1/watch?key=app
+            --endpoints URL keys --prefix=true app/         | GET /api/v1/kv?prefix=app%2F&keys_only=true&limit=1000
             --timeout 5 user --endpoints URL ls             | GET /api/v1/auth/users
             lease --endpoints URL timetolive 7              | GET /api/v1/leases/7
             --endpoints URL endpoint status                 | GET /api/v1/cluster
@@ -54,6 +61,14 @@ class HabitsTest {
         CommandLineRun run = run(line);
 
         assertThat(node.requests()).as(run.errors()).containsExactly(request);
+    }
+
+    @Test
+    void aRevertWithTheFlagOfEtcdctlStillNeedsAPrefix() {
+        CommandLineRun run = CommandLineRun.of("revert", "--prefix=true", "", "--to", "2", "--endpoints", node.url());
+
+        assertThat(run.errors()).contains("--all");
+        assertThat(node.requests()).isEmpty();
     }
 
     @Test
