@@ -35,6 +35,9 @@ class ExitCodeIT {
             Await.until(node::output, TestCluster.PATIENCE, http::isReady);
             node.signal(signal);
             assertThat(node.awaitEnd(TestCluster.PATIENCE)).as(node::output).isEqualTo(exitCode);
+            assertThat(node.output().contains("stopping because of SIGHUP"))
+                    .as(node::output)
+                    .isEqualTo(signal.equals("HUP"));
         }
     }
 

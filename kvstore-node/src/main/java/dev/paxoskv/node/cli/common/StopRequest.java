@@ -1,28 +1,38 @@
 package dev.paxoskv.node.cli.common;
 
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jline.utils.Signals;
 
 /**
  * Makes SIGTERM and SIGINT the normal end of a service, until this is closed. By default, Java exits with 128 plus the number
  * of the signal, which supervisors take for a failure. That default is right for a command whose success means that its work is
- * complete.
+ * complete. SIGHUP keeps it, and gets a message, because people send that signal to make a service reload its files.
  *
  * <p>A shutdown hook cannot change the exit code without cutting the other hooks short. Java has no standard API for signals,
  * so this uses that of JLine. If Java does not allow a handler, as with {@code -Xrs}, the signal keeps its effect.
  */
 public final class StopRequest implements AutoCloseable {
+    private static final int AFTER_HANGUP = 129;
+
     private final List<Runnable> restorers;
 
     private StopRequest(List<Runnable> restorers) {
         this.restorers = restorers;
     }
 
-    /** Runs the action on a new thread for each of these signals. It must cause the process to end. */
+    /** Runs the action on a new thread for SIGTERM and SIGINT. It must cause the process to end. */
     public static StopRequest handle(Runnable action) {
-        return new StopRequest(
-                Stream.of("TERM", "INT").map(signal -> replace(signal, action)).toList());
+        return handle(action, message -> Console.ofProcess().err().println("paxoskv: " + message));
+    }
+
+    /** The same for a service with a log. */
+    public static StopRequest handle(Runnable action, Consumer<String> log) {
+        return new StopRequest(List.of(replace("TERM", action), replace("INT", action), replace("HUP", () -> {
+            log.accept("stopping because of SIGHUP: the terminal has closed, or a program has sent this signal."
+                    + " It does not reload any file");
+            System.exit(AFTER_HANGUP);
+        })));
     }
 
     private static Runnable replace(String signal, Runnable action) {

@@ -257,7 +257,8 @@ public final class NodeCommand implements Callable<Integer> {
         EpollLibrary.load(config.dataDirectory());
         // in development mode the servers keep their ports across reloads, and Quarkus owns the terminal
         if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
-            var _ = StopRequest.handle(QuarkusHost::stopProcess); // until the process ends
+            Logger log = Logger.getLogger(NodeCommand.class.getName());
+            var _ = StopRequest.handle(QuarkusHost::stopProcess, log::warning); // until the process ends
             new PortCheck(NetworkWait.ofProcess()).check(config.binds());
             StandardStreams.install();
         }
