@@ -11,7 +11,9 @@ import dev.paxoskv.node.cli.usage.CommandWords;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine;
@@ -27,8 +29,9 @@ import picocli.CommandLine.IExecutionStrategy;
                 At the prompt, Tab completes commands, options and keys, and the arrow keys recall earlier commands. \
                 'exit' or Ctrl-D ends the shell.
 
-                From standard input, the shell skips lines that start with '#'. It stops at the first command that \
-                fails, and exits with the code of that command.
+                From standard input, the shell skips lines that start with '#', and joins a line that ends with a \
+                backslash with the next one. It stops at the first command that fails, and exits with the code of \
+                that command.
 
                 Examples:
                   paxoskv shell --endpoints http://node-1:4000
@@ -40,7 +43,6 @@ import picocli.CommandLine.IExecutionStrategy;
 public final class ShellCommand extends ClientCommand {
     private static final Set<String> REJECTED = Set.of("shell", "node", "etcd", "local");
     private static final Set<String> EXIT = Set.of("exit", "quit");
-    private static final int LONGEST_LINE = 16 << 20;
 
     private final Function<Console, Commands> commandsOn;
 
@@ -67,7 +69,11 @@ public final class ShellCommand extends ClientCommand {
         Commands commands = commandsOn.apply(new Console(new KeptOpen(console.in()), console.out(), console.err()));
         try (Prompt prompt = Prompt.open(new Completer(commands, endpoints))) {
             for (String line = prompt.readLine(); line != null && !isEnd(line); line = prompt.readLine()) {
-                line.lines().forEach(pasted -> run(commands, pasted));
+                Iterator<String> pasted = line.lines().iterator();
+                Script script = new Script(() -> pasted.hasNext() ? pasted.next() : null);
+                while (pasted.hasNext()) {
+                    var _ = runNext(commands, script);
+                }
             }
         }
         return ExitCode.OK;
@@ -76,16 +82,25 @@ public final class ShellCommand extends ClientCommand {
     private int runAll() throws IOException {
         Commands commands = commandsOn.apply(new Console(new Taken(), console.out(), console.err()));
         TextReader lines = new TextReader(console.in(), "standard input");
-        for (String line = lines.readLine(LONGEST_LINE);
-                line != null && !isEnd(line);
-                line = lines.readLine(LONGEST_LINE)) {
-            int exitCode = run(commands, line);
-            if (exitCode != ExitCode.OK) {
-                console.err().println("paxoskv: stopped at line " + lines.lineNumber());
-                return exitCode;
-            }
+        Script script = new Script(() -> lines.readLine(Script.LONGEST_COMMAND));
+        OptionalInt exitCode = runNext(commands, script);
+        while (exitCode.equals(OptionalInt.of(ExitCode.OK))) {
+            exitCode = runNext(commands, script);
         }
-        return ExitCode.OK;
+        exitCode.ifPresent(_ -> console.err().println("paxoskv: stopped at line " + lines.lineNumber()));
+        return exitCode.orElse(ExitCode.OK);
+    }
+
+    /** Returns the exit code of the next command; empty at the end of the script. */
+    private OptionalInt runNext(Commands commands, Script script) throws IOException {
+        String command;
+        try {
+            command = script.next();
+        } catch (CommandFailure incomplete) {
+            console.err().println("paxoskv: " + incomplete.getMessage());
+            return OptionalInt.of(ExitCode.USAGE);
+        }
+        return command == null || isEnd(command) ? OptionalInt.empty() : OptionalInt.of(run(commands, command));
     }
 
     private static boolean isEnd(String line) {
@@ -93,13 +108,6 @@ public final class ShellCommand extends ClientCommand {
     }
 
     private int run(Commands commands, String line) {
-        if (line.stripLeading().startsWith("#")) {
-            return ExitCode.OK;
-        }
-        if (ShellWords.hasOpenQuote(line)) {
-            console.err().println("paxoskv: a quote is not closed: " + line);
-            return ExitCode.USAGE;
-        }
         List<String> words = ShellWords.split(line);
         if (!words.isEmpty() && words.getFirst().equals("paxoskv")) {
             words = words.subList(1, words.size());

@@ -10,23 +10,38 @@ final class ShellWords {
 
     private ShellWords() {}
 
+    /**
+     * How a line ends.
+     *
+     * @param quote the open quote, or 0
+     * @param isContinued whether it ends with a backslash that joins it with the next line
+     * @param isAlmostContinued whether only white space follows a backslash that stands alone
+     */
+    record Ending(char quote, boolean isContinued, boolean isAlmostContinued) {
+        /** The state before the first line of a command. */
+        static final Ending NONE = new Ending((char) 0, false, false);
+    }
+
     /** Returns the words of a line. An open quote ends with the line. */
     static List<String> split(String line) {
         List<String> words = new ArrayList<>();
-        splitInto(words, line);
+        splitInto(words, line, (char) 0);
         return words;
     }
 
-    /** Returns whether a quote in the line is open. */
-    static boolean hasOpenQuote(String line) {
-        return splitInto(new ArrayList<>(), line) != 0;
+    /** Returns the ending of a line that continues a line with the given ending. */
+    static Ending ending(String line, Ending before) {
+        return splitInto(new ArrayList<>(), line, before.quote());
     }
 
-    /** Adds the words of a line. Returns the open quote at its end, or 0. */
-    private static char splitInto(List<String> words, String line) {
+    /** Adds the words of a line that begins within this quote, or 0. */
+    private static Ending splitInto(List<String> words, String line, char opened) {
         StringBuilder word = new StringBuilder();
         boolean inWord = false;
-        char quote = 0;
+        boolean isContinued = false;
+        boolean isAlmostContinued = false;
+        int last = line.stripTrailing().length() - 1;
+        char quote = opened;
         for (int i = 0; i < line.length(); i++) {
             char c = line.charAt(i);
             if (quote == 0 && Character.isWhitespace(c)) {
@@ -43,16 +58,18 @@ final class ShellWords {
             } else if (quote == 0 && (c == '"' || c == '\'')) {
                 quote = c;
             } else if (c == '\\' && i + 1 < line.length() && isEscaped(line.charAt(i + 1), quote)) {
+                isAlmostContinued = i == last && (i == 0 || Character.isWhitespace(line.charAt(i - 1)));
                 i++;
                 word.append(line.charAt(i));
             } else {
+                isContinued = c == '\\' && i + 1 == line.length() && quote != '\'';
                 word.append(c);
             }
         }
         if (inWord) {
             words.add(word.toString());
         }
-        return quote;
+        return new Ending(quote, isContinued, isAlmostContinued);
     }
 
     /** Returns whether a backslash before this character is removed. */

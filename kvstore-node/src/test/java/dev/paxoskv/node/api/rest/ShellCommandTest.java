@@ -83,4 +83,13 @@ class ShellCommandTest extends CommandTestBase {
         assertThat(open.errors()).contains("a quote is not closed: put a 'first line");
         assertThat(node.requests()).isEmpty();
     }
+
+    @Test
+    void runsAContinuedCommandOnlyAsAWhole() {
+        CommandLineRun run = shell("put tax \\\r\n  21\r\nput tax \\\r\n");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.errors()).contains("stopped at line 3");
+        assertThat(value("tax")).asString(UTF_8).isEqualTo("21");
+    }
 }

@@ -13,8 +13,6 @@ class ShellWordsTest {
         assertThat(ShellWords.split("a 'open quote")).containsExactly("a", "open quote");
         assertThat(ShellWords.split("  ")).isEmpty();
         assertThat(ShellWords.split("\"\\d+ \\\\ \\$\"")).containsExactly("\\d+ \\ $");
-        assertThat(ShellWords.hasOpenQuote("put a 'first line")).isTrue();
-        assertThat(ShellWords.hasOpenQuote("put a \"it's\" \\'")).isFalse();
     }
 
     @Test
