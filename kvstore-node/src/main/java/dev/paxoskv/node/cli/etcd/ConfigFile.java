@@ -6,13 +6,17 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -29,6 +33,10 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /** Reads etcd's configuration file, in YAML or JSON. The flag decides the type of a value, so {@code name: no} is a name. */
 final class ConfigFile {
     private static final int MAX_CHARACTERS = 1 << 20;
+
+    /** Aliases repeat text, and a key is read up to three times. */
+    private static final int MAX_READ_CHARACTERS = 4 * MAX_CHARACTERS;
+
     private static final String CLIENTS = "client-transport-security";
     private static final String PEERS = "peer-transport-security";
     private static final String OLD_CA = "ca-file";
@@ -37,6 +45,7 @@ final class ConfigFile {
     private final Path file;
     private final Consumer<String> warnings;
     private final FlagValues values = new FlagValues();
+    private long readCharacters;
 
     private ConfigFile(Path file, Consumer<String> warnings) {
         this.file = file;
@@ -51,7 +60,6 @@ final class ConfigFile {
     static FlagValues read(Path file, Consumer<String> warnings) {
         ConfigFile content = new ConfigFile(file, warnings);
         LoaderOptions options = new LoaderOptions();
-        options.setMergeOnCompose(true);
         try {
             StreamReader text = new StreamReader(withoutTabs(TextReader.readString(file, MAX_CHARACTERS)));
             Composer documents = new Composer(new ParserImpl(text, options), new Resolver(), options);
@@ -81,18 +89,61 @@ final class ConfigFile {
 
     private void readSection(String section, Node node) {
         if (node instanceof MappingNode mapping) {
+            List<NodeTuple> entries = new ArrayList<>();
+            collect(mapping, entries, new HashSet<>(), new IdentityHashMap<>());
             // the obsolete key comes last, because it depends on its successor
-            mapping.getValue().stream()
-                    .sorted(Comparator.comparing(
-                            entry -> scalar(entry.getKeyNode()).equalsIgnoreCase(OLD_CA)))
+            Map<Boolean, List<NodeTuple>> byAge =
+                    entries.stream().collect(Collectors.partitioningBy(entry -> key(entry).equals(OLD_CA)));
+            Stream.of(false, true)
+                    .flatMap(isOld -> byAge.getOrDefault(isOld, List.of()).stream())
                     .forEach(entry -> readEntry(section, entry));
         } else if (!node.getTag().equals(Tag.NULL)) {
             throw new ConfigException("expected lines of the form \"key: value\"" + at(node));
         }
     }
 
+    /**
+     * Adds the entries of a mapping, and then those of the mappings that it merges with {@code <<}. SnakeYAML's own merge never
+     * ends if a mapping merges itself.
+     *
+     * @param taken the keys that have a value from an earlier mapping
+     * @param isOpen has each visited mapping, and whether its merges are still being read
+     */
+    private void collect(MappingNode mapping, List<NodeTuple> entries, Set<String> taken, Map<Node, Boolean> isOpen) {
+        isOpen.put(mapping, true);
+        Set<String> own = new HashSet<>();
+        List<Node> merged = new ArrayList<>();
+        for (NodeTuple entry : mapping.getValue()) {
+            String key = key(entry);
+            if (entry.getKeyNode().getTag().equals(Tag.MERGE)) {
+                merged.addAll(elements(entry.getValueNode()));
+            } else if (!taken.contains(key)) {
+                own.add(key);
+                entries.add(entry);
+            }
+        }
+        taken.addAll(own);
+        for (Node other : merged) {
+            if (!(other instanceof MappingNode template)) {
+                throw new ConfigException("expected a mapping to merge" + at(other));
+            }
+            if (isOpen.getOrDefault(template, false)) {
+                throw new ConfigException("the anchor &" + template.getAnchor() + at(template)
+                        + " merges itself; correct the alias after <<");
+            }
+            if (!isOpen.containsKey(template)) {
+                collect(template, entries, taken, isOpen);
+            }
+        }
+        isOpen.put(mapping, false);
+    }
+
+    private String key(NodeTuple entry) {
+        return scalar(entry.getKeyNode()).toLowerCase(Locale.ROOT);
+    }
+
     private void readEntry(String section, NodeTuple entry) {
-        String key = scalar(entry.getKeyNode()).toLowerCase(Locale.ROOT);
+        String key = key(entry);
         String source = key + at(entry.getKeyNode());
         Node value = entry.getValueNode();
         Optional<Flag> flag = FlagTable.find(flagName(section, key));
@@ -143,15 +194,22 @@ final class ConfigFile {
     }
 
     private String text(Node value) {
-        List<Node> elements = value instanceof SequenceNode list ? list.getValue() : List.of(value);
-        return elements.stream().map(this::scalar).collect(Collectors.joining(","));
+        return elements(value).stream().map(this::scalar).collect(Collectors.joining(","));
+    }
+
+    private static List<Node> elements(Node value) {
+        return value instanceof SequenceNode list ? list.getValue() : List.of(value);
     }
 
     private String scalar(Node node) {
-        if (node instanceof ScalarNode scalar) {
-            return node.getTag().equals(Tag.NULL) ? "" : scalar.getValue();
+        if (!(node instanceof ScalarNode scalar)) {
+            throw new ConfigException("expected a single value" + at(node));
         }
-        throw new ConfigException("expected a single value" + at(node));
+        readCharacters += scalar.getValue().length() + 1;
+        if (readCharacters > MAX_READ_CHARACTERS) {
+            throw new ConfigException("aliases repeat too much text, such as the value" + at(node) + "; remove them");
+        }
+        return node.getTag().equals(Tag.NULL) ? "" : scalar.getValue();
     }
 
     private String at(Node node) {

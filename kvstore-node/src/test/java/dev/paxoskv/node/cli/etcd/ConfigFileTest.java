@@ -80,6 +80,9 @@ class ConfigFileTest {
         client-security: {trusted-ca-file: ca}            | unknown key client-security
         data_dir: d                                       | unknown key data_dir
         auto-compaction-retension: 8                      | check its spelling
+        peer-transport-security: &p {<<: *p}              | &p in line 1
+        &all {name: a, <<: [{<<: *all}]}                  | merges itself
+        {name: &n a, <<: *n}                              | expected a mapping to merge
         allowed-cn: a                                     | indentation
         discovery-config: {endpoints: [a]}                | not supported
         """)
@@ -100,5 +103,30 @@ class ConfigFileTest {
             """));
         assertThat(result.settings()).containsEntry("paxoskv.tls.client-ca-file", "ca");
         assertThat(result.warnings()).hasSize(2);
+    }
+
+    @Test
+    void ownKeysAndEarlierMergesWin() throws IOException {
+        Translated result = Translated.of(file("""
+            base: &base {name: base, data-dir: base, max-txn-ops: 200}
+            one: &one {<<: *base, name: one, data-dir: one}
+            two: &two {<<: *base, data-dir: two}
+            <<: [*one, *two]
+            name: own
+            """));
+        assertThat(result.settings())
+                .isEqualTo(Translated.of("--name=own --data-dir=one --max-txn-ops=200")
+                        .settings());
+    }
+
+    @Test
+    void aliasesCannotMultiplyTheText() throws IOException {
+        String text = "text: &a " + "a".repeat(100_000) + "\nmany: [" + "*a,".repeat(1000) + "]\n";
+        assertThat(Translated.of(file(text + "data-dir: *a")).settings().get("paxoskv.data"))
+                .hasSize(100_000);
+        String file = file(text.replace("many", "cors"));
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> Translated.of(file))
+                .withMessageContaining("aliases repeat too much text");
     }
 }
