@@ -32,7 +32,7 @@ final class HelpTopics {
             - An object that the API server has encrypted appears as a comment that names the provider and the \
             encryption key.
             - A damaged object appears as a comment that says so. So does an object with more than 250,000 values, \
-            200 levels or 64 MiB of YAML.
+            200 levels or 16 MiB of YAML.
             - If more than 2,000 lines of an object differ, 'diff' prints both versions in full.
 
             Examples:

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the objects of one export into keys and values, and counts what cannot be imported with them. */
 final class ExportEntries {
+    /** The maximum of the setting {@code max-request-bytes}. */
+    private static final int MOST_BYTES = 10 << 20;
+
+    static final String TOO_LARGE =
+            "the key and the value are larger than " + (MOST_BYTES >> 20) + " MiB, which no cluster accepts";
+
     private static final Set<String> ETCD_FIELDS =
             Set.of("key", "value", "create_revision", "mod_revision", "version", "lease");
     /** Those of an export, and of {@code get --prefix -o json}. */
@@ -103,6 +109,9 @@ final class ExportEntries {
         if (!entry.key().hasRemaining()) {
             throw item.invalid("the key is empty");
         }
+        if (entry.size() > MOST_BYTES) {
+            throw item.invalid(TOO_LARGE);
+        }
         withFlags += format == ExportFormat.CONSUL && isSet(item.fields().path("flags")) ? 1 : 0;
         return entry;
     }
@@ -183,6 +192,9 @@ final class ExportEntries {
 
     private static ByteBuffer text(Item item, String name) throws InvalidExportException {
         String text = string(item, name);
+        if (text.length() > MOST_BYTES) {
+            throw item.invalid(TOO_LARGE);
+        }
         String defect = JsonInput.defectOf(text);
         if (!defect.isEmpty()) {
             throw item.invalid('"' + name + "\" " + defect);

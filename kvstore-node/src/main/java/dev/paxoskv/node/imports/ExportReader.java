@@ -236,7 +236,7 @@ public final class ExportReader {
             String field = parser.currentName();
             parser.nextToken();
             switch (field) {
-                case "header" -> parser.skipChildren();
+                case "header" -> json.skipValue();
                 case "kvs" -> readKeyValues(json);
                 case "count" -> count = json.value().asLong();
                 case "more" -> more = json.value().asBoolean();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Writes keys in transactions. It retries a transaction while the cluster does not serve it, even after an unknown outcome:
@@ -46,7 +47,7 @@ public final class ImportBatches implements AutoCloseable {
 
     /** Adds an entry from this position of the file, and writes the batch when it is full. */
     public void add(ImportEntry entry, long position) {
-        int size = entry.size() + (ifAbsent ? entry.key().remaining() : 0); // the condition contains the key again
+        int size = entry.size() + (ifAbsent ? 2 * entry.key().remaining() : 0); // for the condition and the read
         boolean full = batch.size() == MAX_KEYS || bytes + size > MAX_BYTES;
         if (full || keys.contains(entry.key())) { // a transaction cannot write a key twice
             flush();
@@ -86,21 +87,41 @@ public final class ImportBatches implements AutoCloseable {
         } else if (entries.size() == 1) {
             kept++;
         } else {
-            entries.forEach(entry -> write(List.of(entry))); // some of the keys exist: find out which
+            writeMissing(entries, result.get());
+        }
+    }
+
+    /** Takes the result of a transaction whose conditions failed, which has a read of each key. */
+    private void writeMissing(List<ImportEntry> entries, TxnResult reads) {
+        List<ImportEntry> missing = IntStream.range(0, entries.size())
+                .filter(i -> reads.results().get(i).items().isEmpty())
+                .mapToObj(entries::get)
+                .toList();
+        if (missing.size() == entries.size()) {
+            throw new IllegalStateException("the conditions of a transaction failed although none of its keys exists");
+        }
+        kept += entries.size() - missing.size();
+        if (!missing.isEmpty()) {
+            write(missing);
         }
     }
 
     private TxnBody transaction(List<ImportEntry> entries) {
         List<TxnBody.Condition> conditions = new ArrayList<>();
         List<TxnBody.Step> puts = new ArrayList<>();
+        List<TxnBody.Step> reads = new ArrayList<>();
         for (ImportEntry entry : entries) {
             Bytes key = Bytes.of(entry.keyBytes());
             puts.add(new TxnBody.Step(new TxnBody.Put(key, Bytes.of(entry.valueBytes()), null), null, null));
             if (ifAbsent) {
                 conditions.add(new TxnBody.Condition(key, "=", /* version= */ 0L, null, null, null, null));
             }
+            if (ifAbsent && entries.size() > 1) {
+                TxnBody.Keys single = new TxnBody.Keys(key, null, null, null);
+                reads.add(new TxnBody.Step(null, null, new TxnBody.Get(single, null, /* keysOnly= */ true)));
+            }
         }
-        return new TxnBody(conditions, puts, List.of());
+        return new TxnBody(conditions, puts, reads);
     }
 
     /** Empty if the cluster does not admit so many entries at once. */

@@ -15,6 +15,13 @@ import java.io.IOException;
  */
 record JsonSource(JsonParser parser, String name, long skippedLines) {
     private static final int MOST_IGNORED = 16;
+
+    /** The parser remembers the names in each open object, to find one that is there twice. */
+    private static final int MOST_NAME_CHARS = 1 << 20;
+
+    /** All known fields together. The largest value needs 13.4 million in base64. */
+    private static final int MOST_TEXT_CHARS = 16 << 20;
+
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /**
@@ -43,23 +50,55 @@ record JsonSource(JsonParser parser, String name, long skippedLines) {
             throw invalid("expected an object with a key and a value, found " + kind(value()));
         }
         Item item = new Item(NODES.objectNode(), name, line());
+        long nameChars = 0;
+        long textChars = 0;
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String field = parser.currentName();
+            nameChars = withName(nameChars);
             parser.nextToken();
-            JsonNode value = value();
             if (ExportEntries.isKnown(field)) {
+                JsonNode value = value();
+                textChars += value.isTextual() ? value.textValue().length() : 0;
                 item.fields().set(field, value);
-            } else if (item.fields().size() < MOST_IGNORED) {
-                item.fields().putNull(field);
+            } else {
+                skipValue();
+                if (item.fields().size() < MOST_IGNORED) {
+                    item.fields().putNull(field);
+                }
+            }
+            if (textChars > MOST_TEXT_CHARS) {
+                throw item.invalid(ExportEntries.TOO_LARGE);
             }
         }
         return item;
     }
 
+    /** Moves to the end of the value that starts at the current token. */
+    void skipValue() throws IOException {
+        long nameChars = 0;
+        int open = parser.currentToken().isStructStart() ? 1 : 0;
+        while (open > 0) {
+            JsonToken token = parser.nextToken();
+            if (token == JsonToken.FIELD_NAME) {
+                nameChars = withName(nameChars);
+            }
+            open += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+        }
+    }
+
+    /** Adds the length of the current name. */
+    private long withName(long nameChars) throws IOException {
+        long sum = nameChars + parser.getTextLength() + 1;
+        if (sum > MOST_NAME_CHARS) {
+            throw invalid("an object has too many fields; expected a key and a value");
+        }
+        return sum;
+    }
+
     /** Reads the value that starts at the current token. */
     JsonNode value() throws IOException {
         JsonToken token = parser.currentToken();
-        parser.skipChildren();
+        skipValue();
         return switch (token) {
             case VALUE_STRING -> NODES.textNode(parser.getText());
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDoubleValue());

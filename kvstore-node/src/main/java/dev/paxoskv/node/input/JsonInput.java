@@ -19,6 +19,7 @@ public final class JsonInput {
     public static JsonParser parser(Reader text) throws IOException {
         return JsonFactory.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES) // it would keep the names of all objects
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxStringLength(LONGEST_STRING)
                         .build())

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 public final class BulkWrites {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Set<String> TOO_LARGE =
-            Set.of("too_large", "value_too_large", "request_too_large", "too_many_operations");
+            Set.of("too_large", "value_too_large", "request_too_large", "too_many_operations", "too_many_keys");
 
     private BulkWrites() {}
 

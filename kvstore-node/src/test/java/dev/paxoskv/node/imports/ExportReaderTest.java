@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import java.nio.charset.Charset;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +68,29 @@ class ExportReaderTest {
             assertThat(run.errors()).contains("is truncated");
             assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
         }
+    }
+
+    @Test
+    void rejectsAnEntryThatNoClusterAccepts() {
+        String line = "{\"key\":\"k\",\"value\":\"%s\"}";
+        int room = RequestSize.MOST.bytes() - 1;
+
+        assertThat(read(line.formatted("a".repeat(room)), "--partial -o raw").exitCode())
+                .isZero();
+        assertThat(read(line.formatted("a".repeat(room - 1) + "ö"), "--partial").errors())
+                .contains("line 1: the key and the value are larger than 10 MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"key\":\"k\",%s}", "{\"key\":\"k\",\"more\":[{%s}]}", "{\"header\":{%s}}"})
+    void rejectsAnObjectWithVeryManyFields(String shape) {
+        String fields =
+                IntStream.range(0, 200_000).mapToObj(i -> "\"f" + i + "\":1").collect(Collectors.joining(","));
+
+        assertThat(read(shape.replace("%s", fields), "--partial").errors()).contains("too many fields");
+        assertThat(CommandLineRun.withInput(shape.replace("%s", fields).getBytes(UTF_8), "txn", "-")
+                        .errors())
+                .contains("more than 100 fields");
     }
 
     @Test

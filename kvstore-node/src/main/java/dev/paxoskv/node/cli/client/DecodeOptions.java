@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 
 /** The options {@code --decode} and {@code --show-secrets}, and the output of a command that has them. */
 public final class DecodeOptions {
-    private static final int MAX_YAML_BYTES = 64 << 20;
+    /** Has room for the largest value in base64, and fits several times into the heap of a client command. */
+    private static final int MAX_YAML_BYTES = 16 << 20;
 
     @Option(
             names = "--decode",
@@ -50,7 +51,7 @@ public final class DecodeOptions {
      * @param json the result for programs, in which this method replaces the value
      */
     public void print(Console console, Output output, String heading, byte @Nullable [] value, ObjectNode json) {
-        String yaml = value == null ? "" : decode(List.of(value), List.of(json)).getFirst();
+        String yaml = value == null ? "" : decode(output, List.of(value), List.of(json)).getFirst();
         String text = (heading.isEmpty() ? "" : "---\n# " + heading + "\n") + yaml;
         print(console, output, text, json);
     }
@@ -68,6 +69,7 @@ public final class DecodeOptions {
             byte @Nullable [] after,
             ObjectNode json) {
         List<String> yaml = decode(
+                output,
                 Stream.of(Optional.ofNullable(before), Optional.ofNullable(after))
                         .flatMap(Optional::stream)
                         .toList(),
@@ -82,7 +84,7 @@ public final class DecodeOptions {
     }
 
     /** Returns the YAML of each value, and replaces each Kubernetes object in its JSON, where it could reveal a Secret. */
-    private List<String> decode(List<byte[]> values, List<ObjectNode> entries) {
+    private List<String> decode(Output output, List<byte[]> values, List<ObjectNode> entries) {
         List<Optional<ObjectView>> views = ObjectView.of(values, showSecrets, MAX_YAML_BYTES);
         List<String> yaml = new ArrayList<>();
         for (int i = 0; i < values.size(); i++) {
@@ -94,10 +96,13 @@ public final class DecodeOptions {
             }
             yaml.add(view.yaml());
             ObjectNode entry = entries.get(i).remove(List.of("value", "value_base64"));
-            if (view.reason() == null) {
-                entry.set("object", view.tree());
-            } else {
+            if (view.reason() != null) {
                 entry.put("not_decoded", view.reason());
+            } else if (output.isYaml()
+                    && YamlWriter.write(view.tree(), MAX_YAML_BYTES).isEmpty()) {
+                entry.put("not_decoded", "cannot decode this object: it is too large with its managedFields");
+            } else {
+                entry.set("object", view.tree());
             }
         }
         return yaml;

@@ -54,6 +54,9 @@ public final class TxnCommand extends ClientCommand {
     /** Far above the limit of a node; limits the memory of this command. */
     private static final int MAX_CHARS = 16 << 20;
 
+    /** The parser remembers the names in an object, to find one that is there twice. */
+    private static final int MAX_FIELDS = 100;
+
     @Parameters(paramLabel = "FILE", description = "The file with the transaction; '-' reads standard input.")
     private String file = "";
 
@@ -103,6 +106,9 @@ public final class TxnCommand extends ClientCommand {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (ended) {
                     return "something else follows the transaction";
+                }
+                if (token == JsonToken.FIELD_NAME && parser.getParsingContext().getEntryCount() > MAX_FIELDS) {
+                    return "an object has more than " + MAX_FIELDS + " fields";
                 }
                 String defect = token == JsonToken.VALUE_STRING ? JsonInput.defectOf(parser.getText()) : "";
                 if (!defect.isEmpty()) {

@@ -94,9 +94,27 @@ class ExportAndImportTest extends CommandTestBase {
 
         assertThat(run.text()).startsWith("imported 1 keys, kept 1 existing ones");
         assertThat(value("k1")).asString(UTF_8).isEqualTo("old");
-        assertThat(node.bodies().getLast())
-                .isEqualTo("{\"compare\":[{\"key\":\"k1\",\"operator\":\"=\",\"version\":\"0\"}],"
-                        + "\"success\":[{\"put\":{\"key\":\"k1\",\"value\":\"v\"}}],\"failure\":[]}");
+        assertThat(value("k0")).asString(UTF_8).isEqualTo("v");
+    }
+
+    @Test
+    void existingKeysCostNoTransactionOfTheirOwn() {
+        piping(lines(0, 200), "import", "-", "--partial");
+
+        CommandLineRun run = piping(lines(0, 256), "import", "-", "--if-absent", "--partial");
+
+        assertThat(run.text()).as(run.errors()).startsWith("imported 56 keys, kept 200 existing ones");
+        assertThat(node.requests()).hasSize(2 + 3);
+    }
+
+    @Test
+    void halvesATransactionWhoseExistingValuesAreTooLarge() {
+        put("k1", "old");
+        node.answeringTo(TXN, 400, "{\"detail\":\"large\",\"code\":\"too_many_keys\",\"outcome\":\"none\"}");
+
+        CommandLineRun run = piping(lines(0, 4), "import", "-", "--if-absent", "--partial");
+
+        assertThat(run.text()).as(run.errors()).startsWith("imported 3 keys, kept 1 existing ones");
     }
 
     @Test
