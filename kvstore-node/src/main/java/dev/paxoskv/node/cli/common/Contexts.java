@@ -15,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Contexts: named settings for the connection to a cluster, in a file that only its owner can read. A setting has the name of
- * its option without the dashes, such as {@code endpoints}.
+ * its option without the dashes, such as {@code endpoints}. An instance reads the file once, and again after it has changed it.
  */
 public final class Contexts {
     static final String CURRENT = "current";
@@ -37,6 +38,17 @@ public final class Contexts {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     private final Path file;
+    private @Nullable Content content;
+
+    /**
+     * The lines of the file.
+     *
+     * @param byName the settings of each context
+     * @param others the keys that belong to no context
+     * @param duplicates the keys that are set twice
+     */
+    private record Content(
+            Map<String, Map<String, String>> byName, Map<String, String> others, Set<String> duplicates) {}
 
     /** Contexts in this file, which does not have to exist. */
     public Contexts(Path file) {
@@ -53,13 +65,7 @@ public final class Contexts {
 
     /** Returns the names of all contexts. */
     public List<String> names() {
-        Set<String> names = new TreeSet<>();
-        for (String key : read().stringPropertyNames()) {
-            if (isOfContext(key)) {
-                names.add(key.substring(PREFIX.length(), key.lastIndexOf('.')));
-            }
-        }
-        return List.copyOf(names);
+        return List.copyOf(content().byName().keySet());
     }
 
     private static boolean isOfContext(String key) {
@@ -68,23 +74,16 @@ public final class Contexts {
 
     /** Returns the name of the current context, or null if there is none. */
     public @Nullable String current() {
-        return read().getProperty(CURRENT);
+        return content().others().get(CURRENT);
     }
 
     /** Returns the settings of a context. */
     public Map<String, String> settings(String name) {
-        Properties all = read();
-        Map<String, String> settings = new TreeMap<>();
-        String prefix = PREFIX + name + ".";
-        for (String key : all.stringPropertyNames()) {
-            if (key.startsWith(prefix) && key.indexOf('.', prefix.length()) < 0) {
-                settings.put(key.substring(prefix.length()), all.getProperty(key));
-            }
-        }
-        if (settings.isEmpty()) {
+        Map<String, String> settings = content().byName().get(name);
+        if (settings == null) {
             throw missing(name, ExitCode.NOT_FOUND);
         }
-        return settings;
+        return new TreeMap<>(settings);
     }
 
     /** Returns the settings of a context without secrets. An unknown setting may be a misspelled secret. */
@@ -111,34 +110,29 @@ public final class Contexts {
 
     /** Returns the current context for a connection, or null. Reports the name of each ignored line, and a message. */
     @Nullable String usableCurrent(BiConsumer<String, String> ignored) {
-        Properties all = read(key -> {
-            if (key.equals(CURRENT)) {
-                ignored.accept(key, setTwice(key));
-            }
-        });
-        for (String key : all.stringPropertyNames()) {
-            if (!key.equals(CURRENT) && !isOfContext(key)) {
+        if (content().duplicates().contains(CURRENT)) {
+            ignored.accept(CURRENT, setTwice(CURRENT));
+        }
+        for (String key : content().others().keySet()) {
+            if (!key.equals(CURRENT)) {
                 ignored.accept(key, file + ": unknown setting " + key + "; expected current or context.NAME.SETTING");
             }
         }
-        return all.getProperty(CURRENT);
+        return current();
     }
 
     /** Returns the settings of a context for a connection. Reports ignored lines likewise. */
     Map<String, String> usableSettings(String name, BiConsumer<String, String> ignored) {
-        read(key -> {
-            int dot = key.lastIndexOf('.');
-            if (isOfContext(key) && key.substring(PREFIX.length(), dot).equals(name)) {
-                ignored.accept(key.substring(dot + 1), setTwice(key));
-            }
-        });
         Map<String, String> settings = settings(name);
         for (String setting : settings.keySet()) {
+            String key = PREFIX + name + "." + setting;
+            if (content().duplicates().contains(key)) {
+                ignored.accept(setting, setTwice(key));
+            }
             if (!Settings.NAMES.contains(setting)) {
                 ignored.accept(
                         setting,
-                        file + ": unknown setting " + PREFIX + name + "." + setting + "; expected one of "
-                                + String.join(", ", Settings.NAMES));
+                        file + ": unknown setting " + key + "; expected one of " + String.join(", ", Settings.NAMES));
             }
         }
         settings.values().removeIf(String::isEmpty);
@@ -193,8 +187,23 @@ public final class Contexts {
         });
     }
 
-    private Properties read() {
-        return read(_ -> {});
+    private Content content() {
+        if (content == null) {
+            Content read = new Content(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
+            Properties all = read(read.duplicates()::add);
+            for (String key : all.stringPropertyNames()) {
+                int dot = key.lastIndexOf('.');
+                if (isOfContext(key)) {
+                    read.byName()
+                            .computeIfAbsent(key.substring(PREFIX.length(), dot), _ -> new TreeMap<>())
+                            .put(key.substring(dot + 1), all.getProperty(key));
+                } else {
+                    read.others().put(key, all.getProperty(key));
+                }
+            }
+            content = read;
+        }
+        return content;
     }
 
     private Properties read(Consumer<String> duplicates) {
@@ -237,7 +246,8 @@ public final class Contexts {
                     file.resolveSibling(file.getFileName() + ".lock"),
                     Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE))) {
                 lock.lock();
-                Properties all = read();
+                content = null;
+                Properties all = read(_ -> {});
                 change.accept(all);
                 write(all);
             }

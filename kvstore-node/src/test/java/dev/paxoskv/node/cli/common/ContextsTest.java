@@ -117,4 +117,17 @@ class ContextsTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
     }
+
+    @Test
+    void readsTheFileOnceButChangesItsLatestContent() throws IOException {
+        contexts.set("a", Map.of("user", "ann"));
+        assertThat(contexts.names()).containsExactly("a");
+
+        Files.writeString(file, "context.b.user=bob\n");
+        assertThat(contexts.current()).isEqualTo("a");
+        assertThat(contexts.printable("a")).containsEntry("user", "ann");
+
+        contexts.set("c", Map.of("user", "cem"));
+        assertThat(contexts.names()).containsExactly("b", "c");
+    }
 }

@@ -128,7 +128,7 @@ class SettingsTest {
     }
 
     private Settings edited(String text, Charset encoding) throws IOException {
-        Files.writeString(directory.resolve("contexts.properties"), text, encoding);
+        contexts = new Contexts(Files.writeString(directory.resolve("contexts.properties"), text, encoding));
         return read(null, Map.of());
     }
 
