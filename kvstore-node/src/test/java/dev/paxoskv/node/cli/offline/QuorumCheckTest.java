@@ -3,7 +3,9 @@ package dev.paxoskv.node.cli.offline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.PaxosKv;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.recovery.KeptData;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +58,21 @@ class QuorumCheckTest {
         assertPasses(recover() + " --assume-stopped");
     }
 
+    /** The operator's job for a recovery sets this variable. */
+    @Test
+    void theVariableReplacesTheOptionOnlyWhereItIsNeeded() throws IOException {
+        CommandLineRun off = withVariable("false", recover());
+        assertThat(off.exitCode()).as(off::errors).isEqualTo(ExitCode.CONFLICT);
+        assertThat(off.errors()).contains("no answer came from " + address);
+
+        CommandLineRun on = withVariable("true", recover() + " --dry-run");
+        assertThat(on.exitCode()).as(on::errors).isZero();
+
+        port.close();
+        CommandLineRun stopped = withVariable("false", recover());
+        assertThat(stopped.exitCode()).as(stopped::errors).isZero();
+    }
+
     @Test
     void aPortThatRejectsMustBeNamed() throws IOException {
         Thread.startVirtualThread(this::rejectAll);
@@ -90,6 +108,20 @@ class QuorumCheckTest {
     private String restore(String data) throws IOException {
         return "snapshot restore " + EtcdSnapshots.in(directory) + " --data-dir " + directory.resolve(data)
                 + " --name n1 --peer " + address + " --http " + address + " --grpc " + address;
+    }
+
+    private static CommandLineRun withVariable(String value, String line) {
+        String[] words = line.split(" ", -1);
+        Stream<String> java = Stream.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path", ""),
+                PaxosKv.class.getName());
+        ProcessBuilder command = NativeExecutable.isSelected()
+                ? NativeExecutable.command(words)
+                : new ProcessBuilder(Stream.concat(java, Stream.of(words)).toList());
+        command.environment().put("PAXOSKV_ASSUME_STOPPED", value);
+        return CommandLineRun.ofProcess(command, new byte[0]);
     }
 
     private void assertRefused(String line, String... advice) {
