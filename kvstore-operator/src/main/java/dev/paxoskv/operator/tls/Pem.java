@@ -24,7 +24,7 @@ final class Pem {
     static List<X509Certificate> certificates(String text) throws UnusableException {
         try {
             List<X509Certificate> certificates = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
+                    .generateCertificates(bytes(text))
                     .stream()
                     .map(X509Certificate.class::cast)
                     .toList();
@@ -40,7 +40,7 @@ final class Pem {
     static List<X509CRL> revocationLists(String text) throws UnusableException {
         try {
             List<X509CRL> lists = CertificateFactory.getInstance("X.509")
-                    .generateCRLs(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
+                    .generateCRLs(bytes(text))
                     .stream()
                     .map(X509CRL.class::cast)
                     .toList();
@@ -51,6 +51,11 @@ final class Pem {
         } catch (CertificateException | CRLException damaged) {
             throw new UnusableException("a revocation list is damaged, or not PEM: " + damaged.getMessage());
         }
+    }
+
+    /** Java skips a block that follows a byte order mark. A bundle can have one for each file that it was made of. */
+    private static ByteArrayInputStream bytes(String text) {
+        return new ByteArrayInputStream(text.replace("\ufeff", "").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Reads a certificate and its issuers as members do. Unlike {@link #certificates}, they read no PKCS #7. */

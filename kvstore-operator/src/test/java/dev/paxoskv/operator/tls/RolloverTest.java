@@ -37,6 +37,13 @@ class RolloverTest {
     }
 
     @Test
+    void readsABundleOfFilesThatWindowsSaved() throws UnusableException {
+        String bundle = "\ufeff" + Pem.of(first.certificate()) + "\ufeff" + Pem.of(second.certificate());
+        assertThat(Pem.certificates(bundle.replace("\n", "\r\n")))
+                .containsExactly(first.certificate(), second.certificate());
+    }
+
+    @Test
     void rejectsUnusableCertificatesWithReason() {
         Credentials issued = issue(first);
         assertThatThrownBy(() -> issued.check("other.shop.svc", List.of("demo-0.other.shop.svc"), now))
