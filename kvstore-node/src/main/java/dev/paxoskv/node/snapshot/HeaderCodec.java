@@ -37,7 +37,7 @@ final class HeaderCodec {
 
     static SnapshotHeader read(FrameInput in) {
         if (!Arrays.equals(in.getBytes(MAGIC.length), MAGIC)) {
-            throw new SnapshotException("this is not a snapshot of PaxosKV");
+            throw SnapshotException.foreign();
         }
         SnapshotFormat format = SnapshotFormat.of(in.getInt());
         long capture = in.getLong();

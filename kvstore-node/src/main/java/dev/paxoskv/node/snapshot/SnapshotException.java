@@ -2,6 +2,8 @@ package dev.paxoskv.node.snapshot;
 
 /** A snapshot that cannot be used. The message says what is wrong with it and what to do. */
 public final class SnapshotException extends RuntimeException {
+    private static final String FOREIGN = "this is not a snapshot of PaxosKV";
+
     /** Creates the exception. */
     public SnapshotException(String message) {
         super(message);
@@ -10,5 +12,14 @@ public final class SnapshotException extends RuntimeException {
     /** Creates the exception with its cause. */
     public SnapshotException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    static SnapshotException foreign() {
+        return new SnapshotException(FOREIGN);
+    }
+
+    /** Whether the data does not even begin like a snapshot of PaxosKV. */
+    public boolean isForeign() {
+        return FOREIGN.equals(getMessage());
     }
 }

@@ -66,7 +66,7 @@ public final class SnapshotFile {
     /** Checks the file type before it uses the length, which is an arbitrary number in other files. */
     private static void requireSnapshot(byte[] envelope) {
         if (envelope[Integer.BYTES] != Section.HEADER.code()) {
-            throw new SnapshotException("this is not a snapshot of PaxosKV");
+            throw SnapshotException.foreign();
         }
     }
 

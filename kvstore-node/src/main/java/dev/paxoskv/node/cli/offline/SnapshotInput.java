@@ -157,6 +157,13 @@ public final class SnapshotInput {
     SnapshotFile.Verified read(SnapshotSink sink, Console console) {
         try {
             return SnapshotFile.read(content, new SnapshotProgress(console, sink));
+        } catch (SnapshotException e) {
+            throw e.isForeign()
+                    ? new SnapshotException(
+                            e.getMessage() + ", nor one of etcd. Decompress it, unless it has the format gzip or zip."
+                                    + " If it was transferred as text, copy it again in binary mode",
+                            e)
+                    : e;
         } catch (IOException e) {
             throw failure(file, e);
         }

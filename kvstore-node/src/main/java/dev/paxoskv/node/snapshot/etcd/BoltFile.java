@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,6 +131,18 @@ final class BoltFile {
             }
         }
         return new BoltCursor(this, null);
+    }
+
+    /** Fails unless the file has all these buckets. */
+    void requireBuckets(List<String> names) throws IOException {
+        List<String> missing = new ArrayList<>(names);
+        BoltCursor buckets = new BoltCursor(this, page(root));
+        while (buckets.next()) {
+            missing.remove(new String(buckets.key(), US_ASCII));
+        }
+        if (!missing.isEmpty()) {
+            throw damaged("it lacks these buckets: " + String.join(", ", missing));
+        }
     }
 
     /** The value of a key in a bucket; null if there is none. Reads the whole bucket, so it is for small ones. */

@@ -36,6 +36,9 @@ public final class EtcdSnapshot implements AutoCloseable {
     /** etcd grows its file ahead of the pages that it uses, by at most a step of its memory map. */
     private static final long MOST_UNUSED_BYTES = (1L << 30) + (32 << 20);
 
+    /** etcd creates them at its first start. Without one, a restore would found a store without keys or without logins. */
+    private static final List<String> BUCKETS = List.of("auth", "authRoles", "authUsers", "key", "lease", "meta");
+
     private static final StateSink NOTHING = new StateSink() {
         @Override
         public void add(byte[] key, Version version) {}
@@ -52,6 +55,7 @@ public final class EtcdSnapshot implements AutoCloseable {
         this.channel = channel;
         file = BoltFile.open(channel);
         sha256 = Checksum.verify(channel);
+        file.requireBuckets(BUCKETS);
     }
 
     /** Whether a stream is a snapshot of etcd, judged by its first bytes, which stay unread. */
@@ -179,6 +183,7 @@ public final class EtcdSnapshot implements AutoCloseable {
         ImportedState state = new ImportedState();
         long[] leases = readLeases(state);
         OrphanedKeys orphans = OrphanedKeys.find(file, leases, orphanBytes);
+        long compacted = compacted();
         Changes changes = new Changes(sink, limits, orphans);
         BoltCursor all = file.bucket("key");
         while (all.next()) {
@@ -186,13 +191,15 @@ public final class EtcdSnapshot implements AutoCloseable {
             if (EtcdRecords.isMarker(all.key(), value)) {
                 changes.advanceTo(EtcdRecords.revision(all.key()));
             } else {
-                changes.add(EtcdRecords.change(all.key(), value));
+                EtcdRecords.Change change = EtcdRecords.change(all.key(), value);
+                requireNoGap(
+                        Math.max(changes.revision, compacted), change.version().modRevision());
+                changes.add(change);
             }
         }
         changes.pass();
         EtcdUsers users = new EtcdUsers(file, state);
         users.read();
-        long compacted = compacted();
         long revision = Math.max(changes.revision, compacted);
         state.complete(sink, limits, slot, revision, compacted);
         return new EtcdSummary(
@@ -206,6 +213,17 @@ public final class EtcdSnapshot implements AutoCloseable {
                 users.isLoginRequired(),
                 channel.size(),
                 sha256);
+    }
+
+    /**
+     * Each revision after the compaction has a change, so a gap shows the pages that a torn copy has lost. A file with a checksum
+     * is complete, and may descend from an {@link EtcdExport}, which can have gaps.
+     */
+    private void requireNoGap(long previous, long next) {
+        if (lacksChecksum() && next > previous + 1) {
+            throw BoltFile.damaged("it lacks the revisions " + (previous + 1) + " to " + (next - 1)
+                    + ", as does a copy that was made while etcd was writing");
+        }
     }
 
     /** Reads only the users and roles. */

@@ -205,7 +205,9 @@ class SnapshotCommandsTest {
         Path file = Files.writeString(directory.resolve("letter"), "dear reader, this is none");
         CommandLineRun run = CommandLineRun.of("snapshot", "status", file.toString());
         assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
-        assertThat(run.errors()).contains("letter").contains("not a snapshot").doesNotContain("defect");
+        assertThat(run.errors())
+                .contains("letter", "not a snapshot of PaxosKV, nor one of etcd")
+                .doesNotContain("defect");
         assertThat(CommandLineRun.of(
                                 "snapshot", "status", directory.resolve("none").toString())
                         .errors())

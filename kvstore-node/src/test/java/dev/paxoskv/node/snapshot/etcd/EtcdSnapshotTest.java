@@ -4,13 +4,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.paxoskv.etcd.KeyValue;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +195,58 @@ class EtcdSnapshotTest {
             }
         }
         assertThat(rejected).isBetween(DAMAGED_FILES / 10, DAMAGED_FILES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"key", "meta", "lease", "auth", "authUsers", "authRoles"})
+    void fileWithoutABucketIsNoEmptyStore(String name) throws IOException {
+        SortedMap<String, BoltWriter.Content> buckets = database(0);
+        assertThat(check(buckets).revision()).isOne();
+
+        buckets.remove(name);
+
+        assertThatThrownBy(() -> check(buckets))
+                .isInstanceOf(SnapshotException.class)
+                .hasMessageContaining("damaged: it lacks these buckets: " + name + ".");
+    }
+
+    @Test
+    void copyWithoutAChecksumMayLackOnlyCompactedRevisions() throws IOException {
+        assertThat(check(database(0, 2, 3, 3, 4)).revision()).isEqualTo(4);
+        assertThat(check(database(7, 2, 5, 8, 9)).revision()).isEqualTo(9);
+
+        assertThatThrownBy(() -> check(database(0, 4, 5))).hasMessageContaining("lacks the revisions 2 to 3");
+        assertThatThrownBy(() -> check(database(7, 2, 9))).hasMessageContaining("lacks the revisions 8 to 8");
+        assertThatThrownBy(() -> check(database(7, 8, 11))).hasMessageContaining("lacks the revisions 9 to 10");
+    }
+
+    /** Has a new key for each of these revisions. */
+    private static SortedMap<String, BoltWriter.Content> database(long compacted, long... revisions) {
+        SortedMap<String, BoltWriter.Content> buckets = new TreeMap<>();
+        List.of("auth", "authRoles", "authUsers", "lease").forEach(name -> buckets.put(name, _ -> {}));
+        buckets.put("meta", meta -> {
+            if (compacted > 0) {
+                meta.add("finishedCompactRev".getBytes(ISO_8859_1), EtcdRecords.revision(compacted, 0, false));
+            }
+        });
+        buckets.put("key", keys -> {
+            for (int i = 0; i < revisions.length; i++) {
+                KeyValue put = KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + i))
+                        .setCreateRevision(revisions[i])
+                        .setModRevision(revisions[i])
+                        .setVersion(1)
+                        .build();
+                keys.add(EtcdRecords.revision(revisions[i], i, false), put.toByteArray());
+            }
+        });
+        return buckets;
+    }
+
+    private EtcdSummary check(SortedMap<String, BoltWriter.Content> buckets) throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        BoltWriter.write(file, buckets);
+        return EtcdSnapshots.check(write(file.toByteArray()));
     }
 
     private Path write(byte[] content) throws IOException {
