@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Compares all keys of the two stores, each time at another pair of members. Used by one thread. */
-final class Comparisons {
+public final class Comparisons {
     private final Source source;
     private final Target target;
     private final Consumer<String> log;
@@ -21,6 +21,15 @@ final class Comparisons {
         this.source = source;
         this.target = target;
         this.log = log;
+    }
+
+    /** Gives up the copy and fails, if etcd lacks its last revision, or has other keys at that revision. */
+    public static void requireAllInEtcd(Source source, Target target, Consumer<String> log) {
+        long copied = target.usableStatus().getRevision();
+        target.requireNotAhead(copied, source.revision());
+        if (!source.hasCompacted(copied)) {
+            var _ = new Comparisons(source, target, log).next(KeyComparison.Pace.NONE);
+        }
     }
 
     /** Compares at the cluster's revision, and returns that. A difference makes the copy unusable. */

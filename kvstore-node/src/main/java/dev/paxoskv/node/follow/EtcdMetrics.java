@@ -1,20 +1,16 @@
 package dev.paxoskv.node.follow;
 
 import dev.paxoskv.node.follow.EtcdMembers.Running;
-import dev.paxoskv.node.input.Visible;
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the metrics of etcd's members, which alone show whether they have clients. Used by one thread. */
@@ -22,10 +18,8 @@ final class EtcdMetrics implements AutoCloseable {
     /** How long no request may arrive. It is a part of the pause. */
     static final Duration QUIET = Duration.ofMillis(200);
 
-    private static final int LARGEST_PAGE = 16 << 20;
-
     private final List<URI> given;
-    private @Nullable HttpClient http;
+    private @Nullable EtcdPages http;
 
     /** @param given the addresses of the metrics; empty for the client addresses */
     EtcdMetrics(List<URI> given) {
@@ -34,11 +28,20 @@ final class EtcdMetrics implements AutoCloseable {
 
     /** Describes the calls at each member that has any. Fails if the metrics of one are missing. */
     List<String> clients(List<Running> members, Duration timeout) {
-        List<Traffic> before = read(members, timeout);
+        return calls(members, timeout, UnaryOperator.identity());
+    }
+
+    /** The same for the calls of the v2 API. */
+    List<String> v2Clients(List<Running> members, Duration timeout) {
+        return calls(members, timeout, Traffic::ofV2);
+    }
+
+    private List<String> calls(List<Running> members, Duration timeout, UnaryOperator<Traffic> part) {
+        List<Traffic> before = read(members, timeout).stream().map(part).toList();
         List<Traffic> after = before;
         if (before.stream().allMatch(traffic -> traffic.open().isEmpty())) {
             TimeLimit.sleep(QUIET);
-            after = read(members, timeout);
+            after = read(members, timeout).stream().map(part).toList();
         }
         List<String> found = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
@@ -52,18 +55,9 @@ final class EtcdMetrics implements AutoCloseable {
 
     private List<Traffic> read(List<Running> members, Duration timeout) {
         if (http == null) {
-            http = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .proxy(HttpClient.Builder.NO_PROXY)
-                    .sslContext(members.getFirst()
-                            .store()
-                            .members()
-                            .getFirst()
-                            .tls()
-                            .context())
-                    .build();
+            http = new EtcdPages(members.getFirst().store().members().getFirst());
         }
-        HttpClient client = http;
+        EtcdPages client = http;
         List<String> failures = new CopyOnWriteArrayList<>();
         List<Traffic> pages = Parallel.map(
                         given.isEmpty() ? members.stream().map(Running::address) : given.stream(),
@@ -80,22 +74,16 @@ final class EtcdMetrics implements AutoCloseable {
                 .toList();
     }
 
-    private static Optional<Traffic> read(HttpClient client, URI address, Duration timeout, Consumer<String> problem) {
+    private static Optional<Traffic> read(EtcdPages client, URI address, Duration timeout, Consumer<String> problem) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(address.resolve("/metrics"))
-                    .timeout(timeout)
-                    .build();
-            HttpResponse<String> page = client.sendAsync(
-                            request, BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_PAGE))
-                    .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+            HttpResponse<String> page = client.get(address.resolve("/metrics"), timeout);
             Optional<Traffic> traffic = Traffic.parse(page.body());
             if (traffic.isEmpty()) {
                 problem.accept("status " + page.statusCode() + " without etcd's counters of calls");
             }
             return traffic;
-        } catch (CompletionException | IllegalArgumentException failed) {
-            problem.accept(Visible.line(String.valueOf(failed.getMessage())));
+        } catch (IOException failed) {
+            problem.accept(String.valueOf(failed.getMessage()));
             return Optional.empty();
         }
     }
@@ -109,7 +97,7 @@ final class EtcdMetrics implements AutoCloseable {
     @Override
     public void close() {
         if (http != null) {
-            http.shutdownNow();
+            http.close();
         }
     }
 }

@@ -24,6 +24,9 @@ public final class Follower {
     /** A poll of the leases is followed by a rest of this many times its duration, up to a minute. */
     private static final int LEASE_REST = 4;
 
+    /** A member that is down must not delay the copy for long. */
+    private static final Duration V2_TIMEOUT = Duration.ofSeconds(3);
+
     private final Obstacles obstacles;
     private final Source source;
     private final Target target;
@@ -61,7 +64,7 @@ public final class Follower {
 
     /** Returns when the cluster is live. Fails if trying again cannot help. */
     public void run(RevisionCopy revisions) {
-        warnWithoutRoot();
+        warnAtStart();
         repeat("copy revisions", ROUND, SECOND.multipliedBy(2), () -> copyOrRest(revisions));
         repeat("read the phase", ROUND, SECOND, this::cancelUnlessFollowing);
         repeat("copy leases", SECOND, REPORTS, () -> whileFollowing(this::copyLeases));
@@ -79,9 +82,12 @@ public final class Follower {
         }
     }
 
-    private void warnWithoutRoot() {
+    private void warnAtStart() {
         try {
-            whileFollowing(_ -> source.requireRoot());
+            whileFollowing(_ -> {
+                V2Api.at(source.store().members(), V2_TIMEOUT).warning().ifPresent(tasks::info);
+                source.requireRoot();
+            });
         } catch (StoreFailure failure) {
             if (failure.isPermanent()) {
                 tasks.info(

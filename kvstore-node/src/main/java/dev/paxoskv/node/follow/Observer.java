@@ -153,6 +153,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
     /** No option waives the check that the nodes refuse the clients that etcd refuses. */
     private List<String> rehearseClients() {
         List<String> failures = new ArrayList<>(Obstacles.ofLimits(target.status()));
+        failures.addAll(usesOfV2());
         List<URI> nodes = reachableNodes(failures::add);
         Strangers strangers = Strangers.tryAt(
                 running.stream()
@@ -173,6 +174,27 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
             found.add("if you know that your clients can use the nodes nevertheless, add --assume-clients-work");
         }
         return found;
+    }
+
+    /** The metrics also show the clients of hidden keys. */
+    private List<String> usesOfV2() {
+        V2Api v2 = V2Api.at(
+                running.stream()
+                        .map(member -> member.store().members().getFirst())
+                        .toList(),
+                patience);
+        return switch (v2.use()) {
+            case NONE -> List.of();
+            case CERTAIN -> List.of(v2.text());
+            case POSSIBLE -> {
+                warn(v2.text());
+                yield settings.assumesNoClients()
+                        ? List.of()
+                        : metrics.v2Clients(running, patience).stream()
+                                .map(calls -> "etcd's " + calls + ". " + V2Api.LOSS)
+                                .toList();
+            }
+        };
     }
 
     private List<String> rehearseAt(ClientPath path, List<URI> nodes) {

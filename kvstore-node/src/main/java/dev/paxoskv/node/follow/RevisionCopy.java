@@ -79,9 +79,7 @@ public final class RevisionCopy implements AutoCloseable {
         applied = status.getRevision();
         requestBytes = status.getMaxRequestBytes() - FRAMING_BYTES;
         long goal = source.revision();
-        if (goal < applied) {
-            throw target.giveUp("etcd has gone back from revision " + applied + " to " + goal, List.of());
-        }
+        target.requireNotAhead(applied, goal);
         history.limitBacklog(goal - received);
         if (!history.isOpen() && batch.isEmpty()) {
             resume(stage, goal); // at once, because etcd may compact while the users are copied

@@ -117,7 +117,7 @@ public final class Source implements Cutover.OldStore {
         if (header.getClusterId() != clusterId) {
             String advice = header.getClusterId() == followerId
                     ? "The address leads to PaxosKV. Correct --source, or start etcd and undo the switch"
-                    : "Correct --source. If etcd was rebuilt, restore a new snapshot with --follow";
+                    : "Correct --source, unless etcd was rebuilt. " + Target.BEGIN_AGAIN;
             throw new FollowException(
                     Kind.FAILED,
                     member.address() + " belongs to the cluster "

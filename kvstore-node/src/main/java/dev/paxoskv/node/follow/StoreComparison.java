@@ -8,6 +8,7 @@ import dev.paxoskv.node.follow.KeyComparison.Pages;
 import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param differences a line for each of the first differences of any kind
  */
 public record StoreComparison(long revision, KeyComparison.@Nullable Result keys, List<String> differences) {
-    /** Compares revisions, keys, leases, users and roles, or with {@code at} only the keys at that revision. */
-    public static StoreComparison of(Store source, Store target, @Nullable Long at) throws InterruptedException {
+    /**
+     * Compares revisions, keys, leases, users and roles, or with {@code at} only the keys at that revision. Keys of the source's v2
+     * API are a difference in both cases.
+     */
+    public static StoreComparison of(Store source, Store target, @Nullable Long at, Consumer<String> warnings)
+            throws InterruptedException {
         ResponseHeader theirs = source.header();
         ResponseHeader ours = target.header();
         if (theirs.getClusterId() == ours.getClusterId()) {
@@ -37,6 +42,12 @@ public record StoreComparison(long revision, KeyComparison.@Nullable Result keys
             Unversioned.read(source).compareWith(Unversioned.read(target), found);
         }
         List<String> differences = new ArrayList<>(found.lines());
+        V2Api v2 = V2Api.at(source.members(), source.access().timeout());
+        if (v2.use() == V2Api.Use.CERTAIN) {
+            differences.add(v2.text());
+        } else {
+            v2.warning().ifPresent(warnings);
+        }
         try {
             KeyComparison.Result keys = KeyComparison.run(Pages.of(source), Pages.of(target), revision, Pace.NONE);
             differences.addAll(keys.differences());

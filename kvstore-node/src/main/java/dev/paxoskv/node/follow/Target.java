@@ -35,7 +35,10 @@ public record Target(Store store) implements Cutover.NewStore {
     static final String RAISE_LIMIT =
             "Raise max-request-bytes on all nodes and repeat the command, or restore a new snapshot";
 
-    private static final String RESTORE = "Restore a new snapshot of etcd with 'paxoskv snapshot restore --follow'";
+    /** No cause rules out a loss in etcd, whose revision rises again with new writes. */
+    static final String BEGIN_AGAIN = "First save the copy with 'paxoskv snapshot save', because only it has the writes"
+            + " that etcd may have lost. If etcd has all its data, restore a new snapshot of etcd with 'paxoskv snapshot"
+            + " restore --follow'";
 
     /** Fails for a cluster that has never followed, so that wrong endpoints do not look like a finished cut-over. */
     public FollowStatus status() {
@@ -60,7 +63,17 @@ public record Target(Store store) implements Cutover.NewStore {
     }
 
     static String unusable(String reason) {
-        return "the copy is unusable: " + reason + ". " + RESTORE;
+        return "the copy is unusable: " + reason + ". " + BEGIN_AGAIN;
+    }
+
+    /** Gives up the copy if etcd is at an earlier revision. Read the copy's revision first. */
+    void requireNotAhead(long copied, long ofEtcd) {
+        if (ofEtcd < copied) {
+            throw giveUp(
+                    "etcd has gone back from revision " + copied + " to " + ofEtcd
+                            + ", so the copy has writes that etcd lacks",
+                    List.of());
+        }
     }
 
     /** Blocks all cut-overs for good. Everybody can read the reason, so only the details may name keys. */

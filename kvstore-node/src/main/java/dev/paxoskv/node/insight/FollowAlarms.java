@@ -44,7 +44,8 @@ public final class FollowAlarms {
             return List.of(Alarm.warning(
                     "follow_failed",
                     "The copy of etcd is unusable.",
-                    "Read the cause in paxoskv follow status, and restore a new snapshot with --follow."));
+                    "Save it with paxoskv snapshot save, because it may have writes that etcd has lost."
+                            + " Then read the cause in paxoskv follow status."));
         }
         return nowMillis - state.report().millis() <= SILENCE.toMillis()
                 ? List.of()

@@ -2,9 +2,7 @@ package dev.paxoskv.node.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.ClusterGrpc;
-import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.MemberAddRequest;
 import dev.paxoskv.etcd.MemberRemoveRequest;
 import dev.paxoskv.node.cli.CommandLineRun;
@@ -44,7 +42,7 @@ class ExternalSwitchIT {
                     TestCluster.PATIENCE,
                     () -> waiting.isDone() || stores.run("status").text().contains("fenced at"));
             assertThat(waiting).isNotDone();
-            disarm(stores.etcd);
+            stores.disarmEtcd();
             assertThat(waiting).succeedsWithin(TestCluster.PATIENCE).asString().contains("disarmed");
             assertThat(stores.expect(1, "status")).contains("disarmed after");
             stores.expect(0, "abort");
@@ -65,18 +63,6 @@ class ExternalSwitchIT {
                 "--external-switch",
                 "--client-address=" + address,
                 "--switch-timeout=" + timeout);
-    }
-
-    private static void disarm(StoreClient etcd) {
-        var fence = etcd.call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
-                .getAlarms(0);
-        etcd.call(
-                MaintenanceGrpc.getAlarmMethod(),
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                        .setAlarm(fence.getAlarm())
-                        .setMemberID(fence.getMemberID())
-                        .build());
     }
 
     private static CommandLineRun restore(FollowedEtcd stores, Path directory, String option) {

@@ -3,6 +3,7 @@ package dev.paxoskv.node.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.AuthEnableRequest;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.AuthUserAddRequest;
@@ -205,6 +206,18 @@ final class FollowedEtcd implements AutoCloseable {
 
     void restartEtcd() {
         restart(etcdProcess, etcd);
+    }
+
+    void disarmEtcd() {
+        var fence = etcd.call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
+                .getAlarms(0);
+        etcd.call(
+                MaintenanceGrpc.getAlarmMethod(),
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                        .setAlarm(fence.getAlarm())
+                        .setMemberID(fence.getMemberID())
+                        .build());
     }
 
     void killNode() {

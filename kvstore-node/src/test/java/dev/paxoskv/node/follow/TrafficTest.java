@@ -34,6 +34,19 @@ class TrafficTest {
     }
 
     @Test
+    void seesClientsOfTheV2ApiButNotTheirPastCalls() {
+        String v2 = "etcd_http_received_total{method=\"PUT\"} %d\netcd_debugging_store_watchers %d\n";
+        Traffic idle = sample(calls("KV", "Put", "1", "1") + v2.formatted(5, 0));
+        Traffic busy = sample(calls("KV", "Put", "2", "2") + v2.formatted(7, 1));
+
+        assertThat(idle.since(idle)).isEmpty();
+        assertThat(busy.since(idle)).contains("1 new Put", "2 new PUT of the v2 API");
+        assertThat(busy.ofV2().since(idle.ofV2()))
+                .containsExactly("1 open watch of the v2 API", "2 new PUT of the v2 API");
+        assertThat(Traffic.parse(ID + v2.formatted(5, 0))).isEmpty();
+    }
+
+    @Test
     void anotherPageDoesNotLookLikeAnIdleMember() {
         assertThat(List.of("404 page not found", ID, calls("KV", "Put", "1", "1"), ID + calls("KV", "Put", "NaN", "x")))
                 .allMatch(page -> Traffic.parse(page).isEmpty());

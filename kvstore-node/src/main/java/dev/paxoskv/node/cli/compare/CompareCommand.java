@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
                 It compares the revisions of the stores, the leases with their granted TTLs, the users and roles, \
                 and whether authentication is enabled. At the lower of the two revisions, it compares the value, \
                 create revision, mod revision, version and lease of each key. A key that has outlived its lease in \
-                etcd counts as a key without a lease. Passwords and older versions are not compared.
+                etcd counts as a key without a lease. Passwords and older versions are not compared. Keys of \
+                etcd's v2 API count as a difference, because PaxosKV does not have them.
 
                 The command reads pages of about 1 MiB, so neither store may compact that revision before the \
                 command ends. It prints up to 20 different keys and 20 other differences, but never a value. The \
@@ -64,7 +65,7 @@ public final class CompareCommand extends ClientCommand {
         }
         try (Store source = sourceOptions.connect(console, endpoints.timeout());
                 Store target = Stores.of(endpoints)) {
-            StoreComparison result = StoreComparison.of(source, target, at);
+            StoreComparison result = StoreComparison.of(source, target, at, console.err()::println);
             print(result);
             return result.differences().isEmpty() ? ExitCode.OK : ExitCode.CONFLICT;
         }

@@ -4,6 +4,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.compare.SourceOptions;
 import dev.paxoskv.node.etcdclient.Store;
+import dev.paxoskv.node.follow.Comparisons;
 import dev.paxoskv.node.follow.Cutover;
 import dev.paxoskv.node.follow.FirstContact;
 import dev.paxoskv.node.follow.Obstacles;
@@ -17,7 +18,13 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "abort",
         description = "End an unfinished cut-over: this cluster follows again, and etcd accepts writes.",
-        footer = {"", "Example:", "  paxoskv follow abort --source etcd1:2379"})
+        footer = """
+                If etcd has lost its fence, the command also compares the stores. It then exits with 4 if etcd \
+                lacks writes that this cluster has, although the attempt is aborted.
+
+                Examples:
+                  paxoskv follow abort --source etcd1:2379
+                """)
 final class FollowAbortCommand extends TargetCommand {
     @Mixin
     private SourceOptions sourceOptions = new SourceOptions();
@@ -30,6 +37,10 @@ final class FollowAbortCommand extends TargetCommand {
     int run(Target target) {
         try (Store etcd = sourceOptions.connect(console, endpoints.timeout())) {
             Source source = FirstContact.with(etcd, target);
+            Stage before = target.stage();
+            // the fence comes after all writes in etcd's log, so an etcd that has it has lost none
+            boolean hasLostFence =
+                    !before.isLive() && !before.isFollowing() && !source.fences().contains(before.attempt());
             Stage found = new Cutover(target, source, console.err()::println).abort();
             print(
                     (found.isFollowing() ? "no cut-over was in progress" : "aborted attempt " + found.attempt())
@@ -42,6 +53,9 @@ final class FollowAbortCommand extends TargetCommand {
             }
             source.alarms()
                     .forEach(alarm -> console.err().println("warning: etcd still has " + Obstacles.describe(alarm)));
+            if (hasLostFence) {
+                Comparisons.requireAllInEtcd(source, target, console.err()::println);
+            }
             return ExitCode.OK;
         }
     }

@@ -11,6 +11,7 @@ import dev.paxoskv.node.cli.offline.RestoreOptions;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
+import dev.paxoskv.node.follow.V2Api;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshot;
@@ -69,6 +70,7 @@ final class FollowRestoreCommand implements Callable<Integer> {
                         ExitCode.CONFLICT,
                         "etcd requires no login, so its copy would not either. Enable etcd's authentication, or give no password");
             }
+            V2Api.at(etcd.members(), PATIENCE).warning().ifPresent(console.err()::println);
             reader.follow(snapshot);
         } catch (IOException | SnapshotException e) {
             throw new CommandFailure(ExitCode.ERROR, "cannot use the snapshot of etcd: " + e.getMessage());
