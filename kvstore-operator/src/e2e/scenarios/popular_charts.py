@@ -1,7 +1,7 @@
 """etcd as two popular Helm charts deploy it, for a release named etcd.
 
 The labels, URLs, ports and probes are those of the charts. The image is etcd's own, so the probes run the command that
-the charts' scripts would, and the first probe does not wait for a minute.
+the charts' scripts would. It lacks Bitnami's start scripts, which make a member start more slowly.
 """
 
 import json
@@ -32,17 +32,22 @@ class Etcd:
         return ["statefulset/etcd", "service/etcd", f"service/{self.headless}"]
 
 
-def bitnami(kube: Kube) -> Etcd:
-    """Three members that also advertise their Service. They have a root password, signed tokens and a budget."""
+def bitnami(kube: Kube, first_probe: int = 60) -> Etcd:
+    """Three members that also advertise their Service. They have a root password, signed tokens and a budget.
+
+    After each start, the Service has no pod until the first probe.
+    """
     labels, headless = {**RELEASE, "app.kubernetes.io/component": "etcd"}, "etcd-headless"
     key = kube.run("openssl", "genrsa", "2048")
     secret = {"stringData": {"etcd-root-password": PASSWORD, "token.pem": key}}
     variables = addresses(kube, headless, 3, "http")
     variables["ETCD_ADVERTISE_CLIENT_URLS"] += f",http://etcd.{kube.namespace}.svc.cluster.local:2379"
     variables["ETCD_AUTH_TOKEN"] = "jwt,priv-key=/secret/token.pem,sign-method=RS256,ttl=10m"
+    variables["ETCD_DISASTER_RECOVERY"] = "no"
+    timing = {"initialDelaySeconds": first_probe, **patience(5)}
     container = {
-        "livenessProbe": {"httpGet": {"path": "/livez", "port": 2379}, "periodSeconds": 30, **patience(5)},
-        "readinessProbe": {**health_check(f"--user=root:{PASSWORD}"), **patience(5)},
+        "livenessProbe": {"httpGet": {"path": "/livez", "port": 2379}, "periodSeconds": 30, **timing},
+        "readinessProbe": {**health_check(f"--user=root:{PASSWORD}"), **timing},
         "resources": {"requests": {"cpu": "250m", "memory": "256Mi"}, "limits": {"cpu": "375m", "memory": "384Mi"}},
     }
     open_ports = [{"ports": [{"port": port} for port in PORTS.values()]}]

@@ -40,9 +40,8 @@ def start(site: Site, kube: Kube, etcd: Etcd) -> None:
     kube.until("the names of the members resolve", lambda: kube.within(TOOLS)(*lookup, check=False))
 
 
-def start_with_password(site: Site, kube: Kube) -> Etcd:
+def start_with_password(site: Site, kube: Kube, etcd: Etcd) -> Etcd:
     """Bitnami's image creates the user at its first start."""
-    etcd = bitnami(kube)
     start(site, kube, etcd)
     for command in (f"user add root:{PASSWORD}", "auth enable"):
         kube("exec", "etcd-0", "--", "etcdctl", *command.split())
@@ -168,7 +167,7 @@ def lock_owners(kube: Kube) -> Iterator[None]:
 def undisturbed(site: Site, rehearsals: int) -> Json:
     kube = site.new_namespace()
     store = Store(kube)
-    consent(kube, start_with_password(site, kube))
+    consent(kube, start_with_password(site, kube, bitnami(kube, first_probe=0)))  # etcd starts only once
     report: Json = {"rehearsals": rehearsals}
     follow = {**FOLLOW, "password": ROOT_LOGIN}
     with clients(kube, report, password=PASSWORD, name="etcd.example.org"), lock_owners(kube):
@@ -190,11 +189,12 @@ def repeatedly(site: Site) -> Json:
 def with_faults(site: Site) -> Json:
     """Three members with a password. One cut-over is withdrawn, and the operator dies during the next."""
     kube = site.new_namespace()
-    store, etcd, operator = Store(kube), start_with_password(site, kube), site.kube.within(OPERATOR)
+    store, etcd, operator = Store(kube), start_with_password(site, kube, bitnami(kube)), site.kube.within(OPERATOR)
     kube("apply", "-f", "-", stdin=(ROOT / "deploy/takeover-policy.yaml").read_text())
     timeouts = ("--dial-timeout=30s", "--command-timeout=30s")
     etcdctl = ("etcdctl", "--endpoints=etcd:2379", f"--user=root:{PASSWORD}", *timeouts)
-    kube("run", "owner", f"--image={IMAGE}", "--restart=Never", "--command", "--", *etcdctl, "lock", "--ttl=180", "go")
+    # The TTL outlasts the abort's pause of over a minute, and the backoff that gRPC has reached by then.
+    kube("run", "owner", f"--image={IMAGE}", "--restart=Never", "--command", "--", *etcdctl, "lock", "--ttl=360", "go")
     follow = {**FOLLOW, "password": ROOT_LOGIN}
     report: Json = {}
     with clients(kube, report, password=PASSWORD) as await_clients:

@@ -38,6 +38,9 @@ public record CutoverFinalizer(Takeover takeover) {
         }
         boolean mayFence = mayFence();
         TakeoverState state = takeover.run();
+        if (state.reason() == Reason.CopyUnusable) {
+            return Optional.of(held("the copy is unusable, and may have writes that etcd has lost, so save it", etcd));
+        }
         if (BACK_AT_ETCD.contains(state.reason())) {
             return mayFence ? Optional.of(held("the pod of the cut-over still runs", etcd)) : Optional.empty();
         }

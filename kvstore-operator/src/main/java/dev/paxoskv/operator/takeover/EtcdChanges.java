@@ -114,6 +114,10 @@ record EtcdChanges(KubernetesClient client, EtcdObjects etcd) {
             throw new BlockedException(
                     "etcd's annotation " + EtcdObjects.MARK + " is invalid: scale its StatefulSet up, and remove that");
         }
+        if (etcd.erasesDataAtStart() && EtcdObjects.replicas(set) == 0) {
+            throw new BlockedException("etcd's members would delete their data at their start: set "
+                    + EtcdObjects.DISASTER_RECOVERY + " to no in its StatefulSet");
+        }
         etcd.services().values().stream()
                 .filter(service -> isDrained(service) && etcd.consents(service))
                 .forEach(service -> patch(service, List.of(Map.of("op", "remove", "path", DRAINED_PATH))));

@@ -9,6 +9,7 @@ import dev.paxoskv.operator.takeover.TakeoverObservation.Etcd;
 import dev.paxoskv.operator.takeover.TakeoverObservation.Hold;
 import dev.paxoskv.operator.takeover.TakeoverObservation.Moved;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -25,6 +26,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,12 @@ record EtcdObjects(EtcdAccess access, @Nullable StatefulSet set, List<Pod> pods,
     static final String GATE = "paxoskv.dev/taken-over";
 
     static final String TARGET_PORT = "grpc";
+
+    /** With this variable, Bitnami's script deletes the data of a member that starts while no majority is healthy. */
+    static final String DISASTER_RECOVERY = "ETCD_DISASTER_RECOVERY";
+
+    private static final Pattern YES = Pattern.compile("(?i)1|yes|true");
+    private static final Pattern SEPARATOR = Pattern.compile("[,;]");
 
     static EtcdObjects read(KubernetesClient client, EtcdAccess access) {
         String namespace = access.cluster().getMetadata().getNamespace();
@@ -176,9 +185,38 @@ record EtcdObjects(EtcdAccess access, @Nullable StatefulSet set, List<Pod> pods,
                         one -> one.getLifecycle() != null && one.getLifecycle().getPreStop() != null)) {
             return Optional.of("its preStop hook may remove the members");
         }
+        if (erasesDataAtStart()) {
+            return Optional.of(DISASTER_RECOVERY + " makes its members delete their data when all have stopped");
+        }
         return hasReadinessProbe(set) && !"Parallel".equals(spec.getPodManagementPolicy())
                 ? Optional.of("its pods start in order, and a fenced one may never be ready")
                 : Optional.empty();
+    }
+
+    /**
+     * The script spares a single member. Like the script, this counts the members in their variable, because the number of replicas
+     * is 0 after the stop.
+     */
+    boolean erasesDataAtStart() {
+        return set != null
+                && containers(set)
+                        .anyMatch(one -> mayHave(one, DISASTER_RECOVERY, YES.asMatchPredicate())
+                                && mayHave(one, "ETCD_INITIAL_CLUSTER", SEPARATOR.asPredicate()));
+    }
+
+    /** The last definition of a variable counts. One that comes from another object or variable may have any value. */
+    private static boolean mayHave(Container container, String variable, Predicate<String> test) {
+        return container.getEnv().reversed().stream()
+                .filter(defined -> defined.getName().equals(variable))
+                .findFirst()
+                .filter(defined -> defined.getValueFrom() != null
+                        || valueOf(defined).startsWith("$(")
+                        || test.test(valueOf(defined)))
+                .isPresent();
+    }
+
+    private static String valueOf(EnvVar variable) {
+        return Objects.requireNonNullElse(variable.getValue(), "");
     }
 
     static boolean hasReadinessProbe(StatefulSet set) {

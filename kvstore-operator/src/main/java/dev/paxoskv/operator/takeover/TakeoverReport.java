@@ -76,9 +76,13 @@ record TakeoverReport(
             case Aborting -> "etcd may reject writes until a job has removed its fence";
             case CopyUnusable ->
                 "the copy is unusable: " + progress.failure()
-                        + "; delete this resource and its volumes, and create it again";
+                        + "; first back up this cluster with a PaxosKVBackup, because only it has the writes that etcd"
+                        + " may have lost; if etcd has all its data, begin again with a new resource and empty volumes";
             case EtcdNeeded ->
                 "etcd is retired or its Service was moved, but this cluster may lack some of its writes:"
+                        + (etcd.erasesDataAtStart()
+                                ? " first set " + EtcdObjects.DISASTER_RECOVERY + " to no, or etcd deletes its data; then"
+                                : "")
                         + " restore the Services, and remove the scheduling gate with " + etcd.kubectl()
                         + " edit statefulset/" + etcd.access().spec().statefulSet();
             case WaitingForMembers, TakeoverBlocked ->

@@ -14,6 +14,7 @@ import dev.paxoskv.operator.observe.SpecReading;
 import dev.paxoskv.operator.takeover.TakeoverState.Reason;
 import dev.paxoskv.operator.users.DefaultLogin;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,7 @@ class TakeoverTest {
     private PaxosKVCluster cluster = new PaxosKVCluster();
     private boolean paused;
     private long lagMillis;
+    private String failure = "";
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -148,6 +151,7 @@ class TakeoverTest {
             Parallel                   | OrderedReady
             readinessProbe: {}         | lifecycle: {preStop: {}}
             [{metadata: {name: data}}] | []
+            readinessProbe: {}         | env: [{name: ETCD_DISASTER_RECOVERY, value: "yes"}, {name: ETCD_INITIAL_CLUSTER, value: "a,b"}]
             """)
     void retiresAnEtcdThatMightNotReturnAndWaitsForItsPods(String from, String to) {
         create(OBJECTS.replace(from, to));
@@ -181,6 +185,72 @@ class TakeoverTest {
                             .extracting(ServicePort::getPort)
                             .containsExactly(2379);
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            value: "yes"                                          | a,b,c | false
+            value: "TRUE"                                         | a;b   | false
+            valueFrom: {configMapKeyRef: {name: c, key: k}}       | a,b,c | false
+            value: "no"}, {name: ETCD_DISASTER_RECOVERY, value: "1" | a,b,c | false
+            value: "yes"}, {name: ETCD_DISASTER_RECOVERY, value: "" | a,b,c | true
+            value: "no"                                           | a,b,c | true
+            value: "yes"                                          | a     | true
+            """)
+    void disasterRecoveryOfSeveralMembersHasNoWayBackEvenAfterTheStop(String value, String members, boolean returns) {
+        create(withDisasterRecovery(value, members).replace("replicas: 3", "replicas: 0"));
+
+        assertThat(EtcdObjects.read(client, EtcdAccess.of(cluster).orElseThrow())
+                        .view()
+                        .restartable())
+                .isEqualTo(returns);
+    }
+
+    @Test
+    void startsNoEtcdThatWouldDeleteItsData() {
+        create(withDisasterRecovery("value: \"yes\"", "a,b,c"));
+        run("following");
+        run("sealed");
+        cluster = Serialization.unmarshal(
+                documents(OBJECTS.replaceAll("cutover:.*", "")).getFirst(), PaxosKVCluster.class);
+        assertThat(run("following").text()).contains("first set ETCD_DISASTER_RECOVERY to no");
+
+        editPod(pod -> pod.setSchedulingGates(List.of()));
+        assertThat(run("following").text()).contains("would delete their data");
+        assertThat(set().getSpec().getReplicas()).isZero();
+
+        editPod(pod -> pod.getContainers().getFirst().getEnv().getFirst().setValue("no"));
+        run("following");
+        assertThat(set().getSpec().getReplicas()).isEqualTo(3);
+    }
+
+    @Test
+    void aCopyThatMayBeAheadOfEtcdIsSavedFirstAndOutlivesItsDeletion() {
+        create(OBJECTS.replaceAll("cutover:.*", ""));
+        assertThat(new CutoverFinalizer(takeover("following")).holdDeletion()).isEmpty();
+
+        failure = "etcd has gone back from revision 3 to 2";
+
+        assertThat(run("following").text())
+                .contains(failure, "first back up this cluster")
+                .doesNotContain("delete");
+        assertThat(new CutoverFinalizer(takeover("following")).holdDeletion())
+                .get()
+                .asString()
+                .contains("writes that etcd has lost");
+    }
+
+    private static String withDisasterRecovery(String value, String members) {
+        return OBJECTS.replace(
+                "readinessProbe: {}",
+                "env: [{name: ETCD_DISASTER_RECOVERY, %s}, {name: ETCD_INITIAL_CLUSTER, value: \"%s\"}]"
+                        .formatted(value, members));
+    }
+
+    private void editPod(Consumer<PodSpec> change) {
+        StatefulSet set = set();
+        change.accept(set.getSpec().getTemplate().getSpec());
+        client.resource(set).update();
     }
 
     @Test
@@ -343,6 +413,10 @@ class TakeoverTest {
     }
 
     private TakeoverState run(String phase) {
+        return takeover(phase).run();
+    }
+
+    private Takeover takeover(String phase) {
         int attempt = phase.equals("following") ? 0 : 1;
         var progress = new FollowProgress(
                 phase.replace("complete", "live"),
@@ -354,16 +428,15 @@ class TakeoverTest {
                 lagMillis,
                 0,
                 7,
-                "",
+                failure,
                 List.of());
         return new Takeover(
-                        client,
-                        EtcdAccess.of(cluster).orElseThrow(),
-                        new Takeover.Members(() -> Optional.of(progress), true, paused),
-                        new PodDefaults("paxoskv", false),
-                        Instant.EPOCH,
-                        _ -> {})
-                .run();
+                client,
+                EtcdAccess.of(cluster).orElseThrow(),
+                new Takeover.Members(() -> Optional.of(progress), true, paused),
+                new PodDefaults("paxoskv", false),
+                Instant.EPOCH,
+                _ -> {});
     }
 
     /** As the controller does when it has acted on the latest change. */
