@@ -54,11 +54,10 @@ enum NoAnswer {
         return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 
-    /** Netty's epoll throws this exception for other errors too. It adds Linux's number, which no locale translates. */
+    /** Netty's epoll throws this exception for other errors too. Only their numbers tell them apart in every locale. */
     private static boolean isRefusal(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
-        return cause instanceof ConnectException
-                && (message.contains("Connection refused") || message.contains("error(-111)"));
+        return cause instanceof ConnectException && (!message.contains("error(-") || message.contains("error(-111)"));
     }
 
     private static boolean isUnreachable(Throwable cause) {

@@ -73,6 +73,15 @@ class QuorumCheckTest {
         assertThat(stopped.exitCode()).as(stopped::errors).isZero();
     }
 
+    /** A node can serve with this name, but gRPC rejects it as a target without a lookup. */
+    @Test
+    void aMemberThatCannotBeAskedCountsAsStoppedOnlyOnRequest() throws IOException {
+        String restore = restore("new").replace("127.0.0.1:", "kv_1.invalid:") + " --replaces " + OLD;
+
+        assertRefused(restore, "cannot check", "invalid address kv_1.invalid:", "add --assume-stopped");
+        assertPasses(restore + " --assume-stopped");
+    }
+
     @Test
     void aPortThatRejectsMustBeNamed() throws IOException {
         Thread.startVirtualThread(this::rejectAll);

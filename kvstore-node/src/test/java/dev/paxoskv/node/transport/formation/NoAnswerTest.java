@@ -21,7 +21,7 @@ class NoAnswerTest {
 
     @Test
     void onlyARefusalProvesThatNoNodeRuns() {
-        assertThat(of(new ConnectException("Connection refused"))).isEqualTo(NoAnswer.VACANT);
+        assertThat(of(new ConnectException("Verbindungsaufbau abgelehnt"))).isEqualTo(NoAnswer.VACANT);
         assertThat(of(new SSLHandshakeException("bad certificate"))).isEqualTo(NoAnswer.REJECTING);
         // as on a machine without IPv6
         assertThat(of(new ConnectException("connect(..) failed with error(-99): Cannot assign requested address")))
