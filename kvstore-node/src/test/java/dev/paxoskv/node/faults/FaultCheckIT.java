@@ -1,8 +1,10 @@
 package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.cluster.NativeExecutable;
+import dev.paxoskv.node.cluster.NodePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,21 @@ class FaultCheckIT {
                 "5",
                 "--only",
                 "leader-killed,follower-stopped,all-killed");
+    }
+
+    @Test
+    void clientsOfMembersWithIpv6AndTlsSeeNoViolation(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        assumeTrue(NodePorts.hasIpv6(), "skipped: this machine has no IPv6");
+        check(
+                directory,
+                COMMAND.toString(),
+                "--seconds",
+                "0",
+                "--ipv6",
+                "--tls",
+                "--only",
+                "leader-killed,leader-cut-off,leader-deaf,packet-loss,leader-replaced,follower-disk-lost");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.Program;
 import dev.paxoskv.node.cluster.TestCluster;
+import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,6 +33,9 @@ final class FaultCluster implements AutoCloseable {
     /** The launcher of an older release for the second node; empty for none. */
     private static final String OLD = System.getProperty("faults.old", "");
 
+    /** Whether members and clients use TLS. */
+    static final boolean TLS = Boolean.getBoolean("faults.tls");
+
     /** The maximum number of running nodes. */
     static final int NODES = SIZE + 1;
 
@@ -53,6 +57,8 @@ final class FaultCluster implements AutoCloseable {
         this.network = network;
         this.hasDisks = hasDisks;
         cluster = TestCluster.in(directory)
+                .tls(TLS)
+                .certificate(TestCertificates.ALL_HOSTS)
                 .clientTimeout(CLIENT_TIMEOUT)
                 .data(index -> directory.resolve("n" + (index + 1) + (hasDisks ? "/data" : "")))
                 .with("PAXOSKV_INSECURE", "true")
@@ -206,6 +212,10 @@ final class FaultCluster implements AutoCloseable {
         List<String> all = new ArrayList<>(Arrays.asList(arguments));
         all.add("--endpoints");
         all.add(members.stream().map(member -> member.http().url()).collect(Collectors.joining(",")));
+        if (TLS) {
+            TestCertificates root = TestCertificates.ROOT;
+            all.addAll(List.of("--cacert=" + root.authority(), "--cert=" + root.certificate(), "--key=" + root.key()));
+        }
         Program run = Program.run(directory, all.toArray(String[]::new));
         if (run.exitCode() != 0) {
             throw new IllegalStateException(all + " exited with code " + run.exitCode() + ":\n" + run.output());

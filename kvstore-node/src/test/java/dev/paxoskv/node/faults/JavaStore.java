@@ -14,6 +14,7 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.Terms;
 import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.cluster.Member;
+import dev.paxoskv.node.tls.TestCertificates;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Requests of the Java client, with its retries. The requests for a node start there, and fail over to the other members. */
 final class JavaStore implements StoreClient, AutoCloseable {
@@ -43,7 +45,9 @@ final class JavaStore implements StoreClient, AutoCloseable {
                 .map(member -> URI.create(member.http().url()))
                 .distinct()
                 .toList();
-        return new RestClient(() -> new Http(null, TIMEOUT), endpoints, Terms.LIBRARY).retrying(TIMEOUT);
+        SSLSocketFactory tls =
+                FaultCluster.TLS ? TestCertificates.ROOT.client().context().getSocketFactory() : null;
+        return new RestClient(() -> new Http(tls, TIMEOUT), endpoints, Terms.LIBRARY).retrying(TIMEOUT);
     }
 
     @Override

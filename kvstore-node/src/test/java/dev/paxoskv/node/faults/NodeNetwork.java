@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  * for faults.
  */
 final class NodeNetwork {
+    private static final boolean IPV6 = Boolean.getBoolean("faults.ipv6");
     private static final String CHAIN = "inet faults input";
 
     /**
@@ -36,12 +37,16 @@ final class NodeNetwork {
         return new NodeNetwork(
                 true,
                 IntStream.rangeClosed(1, nodes)
-                        .mapToObj(number -> new NodePorts("10.0.0." + number, 3000, 4000, 5000))
+                        .mapToObj(number -> new NodePorts((IPV6 ? "fd00::" : "10.0.0.") + number, 3000, 4000, 5000))
                         .toList());
     }
 
     static NodeNetwork loopback(int nodes) {
-        return new NodeNetwork(false, NodePorts.free(nodes));
+        return new NodeNetwork(
+                false,
+                NodePorts.free(nodes).stream()
+                        .map(ports -> IPV6 ? ports.at("::1") : ports)
+                        .toList());
     }
 
     /** Whether packets can be dropped. */
@@ -63,7 +68,9 @@ final class NodeNetwork {
         String sources = from.stream().map(each -> each.ports().host()).collect(Collectors.joining(", "));
         long end = Instant.now().plus(LONGEST_LOSS).getEpochSecond();
         String some = percent == 100 ? "" : " meta time < " + end + " numgen random mod 100 < " + percent;
-        nft(at.index(), "add rule " + CHAIN + " ip saddr { " + sources + " }" + some + " drop");
+        // IPv6 finds its neighbors with ICMP, whose loss would cut both directions
+        String match = IPV6 ? " meta l4proto tcp ip6 saddr" : " ip saddr";
+        nft(at.index(), "add rule " + CHAIN + match + " { " + sources + " }" + some + " drop");
     }
 
     /** Ends all network faults. */
