@@ -28,6 +28,7 @@ public final class CommandLineProcess {
     public static ProcessBuilder withAllLibraries(List<String> options, Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>(ChildJvm.command(List.of(), options, main, arguments));
         command.set(command.indexOf("-cp") + 1, System.getProperty("java.class.path"));
+        command.add(1, "-Djava.util.logging.manager=org.jboss.logmanager.LogManager"); // as Quarkus' jar does
         return new ProcessBuilder(command);
     }
 }

@@ -82,7 +82,7 @@ public final class TunnelProxy implements AutoCloseable {
     private void forward(Socket client, String head) throws IOException {
         forwarded.add(head);
         try (Socket far = new Socket(InetAddress.getLoopbackAddress(), target)) {
-            send(far, head);
+            send(far, head.replaceFirst("^(\\w+) http://[^/ ]+/?", "$1 /"));
             Thread.ofVirtual().start(() -> copy(far, client));
             copy(client, far);
         }
