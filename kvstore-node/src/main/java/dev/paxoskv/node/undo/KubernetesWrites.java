@@ -19,11 +19,15 @@ import org.jspecify.annotations.Nullable;
  * its stage, that it is the one that returned. Writes throw a {@link Refusal} if the plan is no longer safe.
  */
 public final class KubernetesWrites implements Batches.Store {
+    /** After a transaction that has taken this long, such as in an outage, the hazards are read again. */
+    private static final Duration STALL = Duration.ofSeconds(1);
+
     private final ClusterKeys client;
     private final PlanFile.Anchor anchor;
     private final Target target;
     private final Duration pause;
     private int stage;
+    private @Nullable Hazards known;
 
     public KubernetesWrites(ClusterKeys client, PlanFile.Anchor anchor, Duration pause) {
         this.client = client;
@@ -36,6 +40,7 @@ public final class KubernetesWrites implements Batches.Store {
     @Override
     public void begin(int next) {
         stage = next;
+        known = null;
         try {
             Thread.sleep(stage > 0 || anchor.stage() < 0 ? pause : Duration.ZERO);
         } catch (InterruptedException _) {
@@ -46,14 +51,22 @@ public final class KubernetesWrites implements Batches.Store {
 
     @Override
     public boolean write(List<Step> steps) {
+        long start = System.nanoTime();
         long created = checkTarget();
-        Hazards hazards = new Hazards(target, client.state(null));
+        Hazards hazards = known == null || known.isSpent() || isStalled(start) ? new Hazards(target, client.state(null)) : known;
+        known = null;
         steps.forEach(step -> hazards.check(step.key(), Objects.requireNonNull(step.value())));
+        start = System.nanoTime();
         if (client.writeWhile(anchor.key(), created, steps)) {
+            known = isStalled(start) ? null : hazards;
             return true;
         }
         var _ = checkTarget();
         return false;
+    }
+
+    private static boolean isStalled(long start) {
+        return System.nanoTime() - start > STALL.toNanos();
     }
 
     /** Returns the create revision of the target; 0 if it is missing. */

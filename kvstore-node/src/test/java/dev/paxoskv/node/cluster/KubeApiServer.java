@@ -114,6 +114,7 @@ public final class KubeApiServer implements AutoCloseable {
                 "--kubeconfig=" + configuration,
                 "--secure-port=0",
                 "--leader-elect=false",
+                "--service-account-private-key-file=" + authority.resolveSibling("server-key.pem"),
                 "--flex-volume-plugin-dir=" + authority.resolveSibling("volume-plugins"));
         return new NodeProcess(arguments, authority.resolveSibling("controllers.log"))
                 .launchedBy(Path.of(CONTROLLERS))

@@ -30,6 +30,7 @@ class NamespaceUndoIT {
     private static final String CRD = CRDS + "/widgets.example.com";
     private static final String WIDGETS = "/apis/example.com/v1/namespaces/shop/widgets";
     private static final String CLAIM = SHOP + "/persistentvolumeclaims/data-db-0";
+    private static final String TOKEN = SHOP + "/secrets/ci-token";
     private static final String VOLUME = "/api/v1/persistentvolumes/disk";
     private static final List<String> COLLECTIONS = List.of(
             WIDGETS,
@@ -38,6 +39,7 @@ class NamespaceUndoIT {
             APPS + "/statefulsets",
             APPS + "/controllerrevisions",
             SHOP + "/persistentvolumeclaims",
+            SHOP + "/secrets",
             SHOP + "/serviceaccounts",
             SHOP + "/services");
     private static final String PODS = """
@@ -71,8 +73,10 @@ class NamespaceUndoIT {
                 assertThat(api.uids()).isEqualTo(before);
 
                 api.call("DELETE", CRD, "");
-                await("the pod of the widget is collected", () -> api.isMissing(CRD) && api.count(SHOP + "/pods") == 1);
-                assertThat(revert("--crd", "widgets.example.com")).contains("reverted 3 keys");
+                await(
+                        "the pod and the token of the widget are collected",
+                        () -> api.isMissing(CRD) && api.count(SHOP + "/pods") == 1 && api.isMissing(TOKEN));
+                assertThat(revert("--crd", "widgets.example.com")).contains("reverted 5 keys");
                 api.awaitWorkloads();
                 api.awaitGarbageCollector();
                 assertThat(api.uids()) // the current ReplicaSet is new
@@ -97,6 +101,12 @@ class NamespaceUndoIT {
                 {'metadata': {'name': 'web', 'ownerReferences':
                   [{'apiVersion': 'example.com/v1', 'kind': 'Widget', 'name': 'w', 'uid': '%s'}]},
                  'spec': {%s}}""".formatted(owner, PODS.formatted("web")));
+        api.create(SHOP + "/serviceaccounts", """
+                {'metadata': {'name': 'ci', 'ownerReferences':
+                  [{'apiVersion': 'example.com/v1', 'kind': 'Widget', 'name': 'w', 'uid': '%s'}]}}""".formatted(owner));
+        api.create(SHOP + "/secrets", """
+                {'metadata': {'name': 'ci-token', 'annotations': {'kubernetes.io/service-account.name': 'ci'}},
+                 'type': 'kubernetes.io/service-account-token'}""");
         api.create("/api/v1/persistentvolumes", """
                 {'metadata': {'name': 'disk'}, 'spec': {'capacity': {'storage': '1Gi'}, 'accessModes': ['ReadWriteOnce'],
                  'persistentVolumeReclaimPolicy': 'Retain', 'hostPath': {'path': '/unused'}}}""");
@@ -166,8 +176,11 @@ class NamespaceUndoIT {
 
         void awaitWorkloads() {
             await(
-                    "both pods exist, and the volume is bound",
-                    () -> count(SHOP + "/pods") == 2 && hasPhase(CLAIM, "Bound") && hasPhase(VOLUME, "Bound"));
+                    "both pods exist, the volume is bound, and the Secret has its token",
+                    () -> count(SHOP + "/pods") == 2
+                            && hasPhase(CLAIM, "Bound")
+                            && hasPhase(VOLUME, "Bound")
+                            && get(TOKEN).path("data").has("token"));
         }
 
         /** Waits until it has deleted a widget whose owner is missing, so it has seen the restored objects too. */

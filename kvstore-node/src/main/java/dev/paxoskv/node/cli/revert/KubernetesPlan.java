@@ -20,6 +20,7 @@ import dev.paxoskv.node.undo.LastValues;
 import dev.paxoskv.node.undo.StateBeforeDeletion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +50,7 @@ record KubernetesPlan(
     Planned into(Path file) throws IOException {
         try (LastValues values = new LastValues(Selection.below(target.prefix()), past.workDirectory(), _ -> {})) {
             StateBeforeDeletion.Use<Made> planning = (then, revision, point) -> {
-                UndoPlan plan = Planner.plan(target, revision, then, client.state(null), values::add);
+                UndoPlan plan = Planner.plan(target, revision, then, client.state(null), Instant.now(), values::add);
                 return new Made(plan, revision, point);
             };
             StateBeforeDeletion<Made> state =
@@ -60,7 +61,7 @@ record KubernetesPlan(
                 write(made, values, file, isComplete);
             }
             show(made);
-            return new Planned(total(made.plan(), Outcome.RESTORE), isComplete);
+            return new Planned(made.plan().writes(), isComplete);
         } catch (Refusal refusal) {
             throw new CommandFailure(ExitCode.CONFLICT, "nothing was changed, because " + refusal.getMessage());
         }

@@ -23,10 +23,13 @@ import java.util.stream.Stream;
  *   <li>The garbage collector deletes an object whose owners are missing. It also remembers owners that it saw deleted,
  *       and trusts that memory when a dependent makes it check an owner that it has not seen yet. So each generation of
  *       objects is a stage of its own, and the collector gets time to see it.
+ *   <li>Other controllers delete some objects in the same way, such as the token of a missing service account. So such
+ *       {@link References} count like owners.
  *   <li>Before the target exists, no controller can create anything for it. So all objects precede it that can.
  *   <li>Once the target exists, a StatefulSet creates missing claims. So claims precede their users. Claims that belong
  *       to their StatefulSet share its transaction. If it has an owner itself and precedes the target, they follow it.
- *   <li>The owners of an encrypted object are unknown, so it waits as long as another object can be written.
+ *   <li>The owners of an encrypted object are unknown, so it waits as long as another object can be written. An
+ *       encrypted Secret waits longest, because it can be the token of an encrypted service account.
  * </ul>
  */
 final class Dependencies {
@@ -43,11 +46,19 @@ final class Dependencies {
                 .filter(each -> each.key().is(ObjectKey.CLAIMS))
                 .forEach(each ->
                         claims.put(each.key().namespace() + "/" + each.key().name(), each));
-        deleted = closure(each -> each.equals(root) || target.contains(each.key()), old::ownersOf);
+        deleted = closure(each -> each.equals(root) || target.contains(each.key()), this::parentsOf);
         late = closure(
                 each -> deleted.contains(each) && !target.contains(each.key()),
-                each -> Stream.concat(old.ownersOf(each).stream(), claimsOf(each).stream())
+                each -> Stream.concat(parentsOf(each).stream(), claimsOf(each).stream())
                         .toList());
+    }
+
+    /** Returns the objects with which Kubernetes deletes this one. */
+    private List<StoredObject> parentsOf(StoredObject object) {
+        Stream<StoredObject> named = object.references().stream()
+                .filter(reference -> reference.tie().isLikeOwner())
+                .flatMap(reference -> Stream.ofNullable(old.get(reference.key())).filter(reference::admits));
+        return Stream.concat(old.ownersOf(object).stream(), named).toList();
     }
 
     /** Returns some objects, and all that need one of them, directly or not. */
@@ -104,11 +115,10 @@ final class Dependencies {
 
     private List<StoredObject> claimsOf(StoredObject object) {
         List<StoredObject> found = replaceableClaimsOf(object);
-        if (object.details() instanceof Details.Workload workload) {
-            workload.claims().stream()
-                    .flatMap(name -> Stream.ofNullable(claims.get(object.key().namespace() + "/" + name)))
-                    .forEach(found::add);
-        }
+        object.references().stream()
+                .filter(reference -> reference.key().is(ObjectKey.CLAIMS))
+                .flatMap(reference -> Stream.ofNullable(old.get(reference.key())))
+                .forEach(found::add);
         return found;
     }
 
@@ -132,9 +142,9 @@ final class Dependencies {
             List<StoredObject> free = groups.keySet().stream()
                     .filter(head -> waitsFor.getOrDefault(head, 0) == 0)
                     .toList();
-            List<StoredObject> ready = free.stream().anyMatch(StoredObject::isReadable)
-                    ? free.stream().filter(StoredObject::isReadable).toList()
-                    : free;
+            int turn = free.stream().mapToInt(Dependencies::turnOf).min().orElse(0);
+            List<StoredObject> ready =
+                    free.stream().filter(head -> turnOf(head) == turn).toList();
             if (ready.isEmpty()) { // owners in a cycle, with their dependents
                 stages.add(
                         List.of(groups.values().stream().flatMap(List::stream).toList()));
@@ -151,9 +161,13 @@ final class Dependencies {
         return stages;
     }
 
+    private static int turnOf(StoredObject object) {
+        return object.isReadable() ? 0 : object.key().is(ObjectKey.SECRETS) ? 2 : 1;
+    }
+
     private Stream<StoredObject> predecessors(StoredObject object) {
         return Stream.concat(
-                old.ownersOf(object).stream(), claimsOf(object).stream().filter(claim -> !owns(object, claim)));
+                parentsOf(object).stream(), claimsOf(object).stream().filter(claim -> !owns(object, claim)));
     }
 
     private boolean owns(StoredObject owner, StoredObject dependent) {

@@ -1,10 +1,12 @@
 package dev.paxoskv.node.kubernetes.undo;
 
+import static dev.paxoskv.node.kubernetes.undo.Fields.text;
+import static dev.paxoskv.node.kubernetes.undo.Fields.texts;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
+import java.math.BigDecimal;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /** What matters of an object because of its kind. */
 sealed interface Details {
@@ -15,14 +17,31 @@ sealed interface Details {
     /** A pod with a controller, or an endpoint slice that follows from pods. */
     record Recreated() implements Details {}
 
-    /** A Service. Its addresses are like {@code cluster IP 10.96.0.5} and {@code node port 30080}. */
-    record Service(boolean hasSelector, boolean hasLoadBalancer, List<String> addresses) implements Details {}
+    /** An endpoint slice that follows from Endpoints. */
+    record Mirror() implements Details {}
+
+    record Service(boolean hasSelector, boolean hasLoadBalancer) implements Details {}
+
+    /** A node, with its taints that evict pods. */
+    record Node(List<Taint> evictions, Map<String, BigDecimal> allocatable) implements Details {}
+
+    record Taint(String key, String value) {}
+
+    /** A toleration without a time limit for taints that evict. An empty key matches all. */
+    record Toleration(String key, String value, boolean isForAnyValue) {
+        boolean tolerates(Taint taint) {
+            return (key.isEmpty() || key.equals(taint.key())) && (isForAnyValue || value.equals(taint.value()));
+        }
+    }
+
+    /** The content of a volume snapshot. The UID is empty if it is not bound yet. */
+    record Content(String snapshotUid) implements Details {}
 
     /** A claim. Its volume is empty if it was never bound. */
     record Claim(String volume) implements Details {}
 
-    /** A volume. The UID is empty if it is bound to no claim. */
-    record Volume(String claimUid, String claim, String reclaimPolicy) implements Details {}
+    /** A volume. The UID is empty if it is bound to no claim. Only a local volume has hosts. */
+    record Volume(String claimUid, String claim, String reclaimPolicy, List<String> hosts) implements Details {}
 
     /** A step in the rollout history of its owner: a ControllerRevision, or the ReplicaSet of a Deployment. */
     record Revision(long number) implements Details {}
@@ -33,18 +52,21 @@ sealed interface Details {
     /**
      * A pod, or an object that creates pods.
      *
-     * @param runsAgain whether it is an unfinished Job, or an unfinished pod without a controller
-     * @param claims those that its pods name
+     * @param tolerations of a pod
      * @param claimPrefixes of a StatefulSet: followed by an ordinal, they name the claims that it creates if they are missing
      */
     record Workload(
-            boolean runsAgain,
+            Run run,
             boolean isPaused,
-            List<String> claims,
+            List<Toleration> tolerations,
             List<String> claimPrefixes,
             long firstOrdinal,
             long replicas)
             implements Details {
+
+        boolean startsPods() {
+            return replicas > 0 && !(run instanceof Run.Finished);
+        }
 
         boolean needsOrdinal(String digits) {
             long index = digits.matches("[0-9]{1,10}") ? Long.parseLong(digits) - firstOrdinal : -1;
@@ -55,85 +77,83 @@ sealed interface Details {
     static Details of(String resource, JsonNode object) {
         JsonNode spec = object.path("spec");
         return switch (resource) {
-            case ObjectKey.PODS -> hasController(object) ? new Recreated() : workload(object, !hasEnded(object));
-            case "jobs" -> workload(object, !hasEnded(object));
+            case ObjectKey.PODS -> hasController(object) ? new Recreated() : workload(object, Run.ofPod(object));
+            case "jobs" -> workload(object, Run.ofJob(object));
             case "statefulsets", "deployments", "replicationcontrollers", "daemonsets", "cronjobs" ->
-                workload(object, false);
+                workload(object, new Run.Continuous());
             case "replicasets" -> {
                 long number = object.at("/metadata/annotations/deployment.kubernetes.io~1revision")
                         .asLong();
-                yield number > 0 ? new Revision(number) : workload(object, false);
+                yield number > 0 ? new Revision(number) : workload(object, new Run.Continuous());
             }
             case "controllerrevisions" -> new Revision(object.path("revision").asLong());
-            // Slices that mirror Endpoints return, because no pod would remind their controller of them.
             case "endpointslices" ->
-                text(object, "/metadata/labels/endpointslice.kubernetes.io~1managed-by")
-                                .equals("endpointslice-controller.k8s.io")
-                        ? new Recreated()
-                        : NONE;
-            case ObjectKey.SERVICES -> service(spec);
+                switch (text(object, "/metadata/labels/endpointslice.kubernetes.io~1managed-by")) {
+                    case "endpointslice-controller.k8s.io" -> new Recreated();
+                    case "endpointslicemirroring-controller.k8s.io" -> new Mirror();
+                    default -> NONE;
+                };
+            case ObjectKey.SERVICES ->
+                new Service(
+                        !spec.path("selector").isEmpty() && !text(spec, "/type").equals("ExternalName"),
+                        text(spec, "/type").equals("LoadBalancer"));
+            case ObjectKey.NODES -> node(object);
+            case ObjectKey.SNAPSHOT_CONTENTS -> new Content(text(spec, "/volumeSnapshotRef/uid"));
+            case ObjectKey.GROUP_SNAPSHOT_CONTENTS -> new Content(text(spec, "/volumeGroupSnapshotRef/uid"));
             case ObjectKey.CLAIMS ->
                 new Claim(text(object, "/status/phase").equals("Pending") ? "" : text(spec, "/volumeName"));
             case ObjectKey.VOLUMES ->
                 new Volume(
                         text(spec, "/claimRef/uid"),
                         text(spec, "/claimRef/namespace") + "/" + text(spec, "/claimRef/name"),
-                        text(spec, "/persistentVolumeReclaimPolicy"));
+                        text(spec, "/persistentVolumeReclaimPolicy"),
+                        Fields.all(spec, "/nodeAffinity/required/nodeSelectorTerms/[]/matchExpressions/[]")
+                                .filter(each -> text(each, "/key").equals("kubernetes.io/hostname")
+                                        && text(each, "/operator").equals("In"))
+                                .flatMap(each -> texts(each, "/values/[]").stream())
+                                .toList());
             case ObjectKey.CRDS ->
                 new Definition(
-                        texts(spec.path("versions"), "/name").toList(),
+                        texts(spec, "/versions/[]/name"),
                         text(spec, "/scope").equals("Namespaced"));
             default -> NONE;
         };
     }
 
     private static boolean hasController(JsonNode object) {
-        return texts(object.at("/metadata/ownerReferences"), "/controller").anyMatch("true"::equals);
+        return texts(object, "/metadata/ownerReferences/[]/controller").contains("true");
     }
 
-    /** A pod says so in its phase, and a Job in a condition. */
-    private static boolean hasEnded(JsonNode object) {
-        Set<String> ends = Set.of("Succeeded", "Failed", "Complete", "SuccessCriteriaMet", "FailureTarget");
-        return ends.contains(text(object, "/status/phase"))
-                || object.at("/status/conditions")
-                        .valueStream()
-                        .anyMatch(each -> ends.contains(text(each, "/type"))
-                                && text(each, "/status").equals("True"));
-    }
-
-    private static Workload workload(JsonNode object, boolean runsAgain) {
+    private static Workload workload(JsonNode object, Run run) {
         JsonNode spec = object.path("spec");
         return new Workload(
-                runsAgain,
+                run,
                 spec.path("paused").asBoolean(),
-                List.copyOf(spec.findValuesAsText("claimName")),
-                texts(spec.path("volumeClaimTemplates"), "/metadata/name")
+                Fields.all(spec, "/tolerations/[]")
+                        .filter(each -> !each.hasNonNull("tolerationSeconds"))
+                        .filter(each -> text(each, "/effect").isEmpty() || evicts(each))
+                        .map(each -> new Toleration(
+                                text(each, "/key"),
+                                text(each, "/value"),
+                                text(each, "/operator").equals("Exists")))
+                        .toList(),
+                texts(spec, "/volumeClaimTemplates/[]/metadata/name").stream()
                         .map(template -> template + "-" + text(object, "/metadata/name") + "-")
                         .toList(),
                 spec.at("/ordinals/start").asLong(),
                 spec.path("replicas").asLong(1));
     }
 
-    private static Service service(JsonNode spec) {
-        List<String> addresses = new ArrayList<>();
-        Stream.concat(Stream.of(text(spec, "/clusterIP")), texts(spec.path("clusterIPs"), ""))
-                .filter(address -> !address.isEmpty() && !address.equals("None"))
-                .forEach(address -> addresses.add("cluster IP " + address));
-        Stream.concat(Stream.of(text(spec, "/healthCheckNodePort")), texts(spec.path("ports"), "/nodePort"))
-                .filter(port -> !port.isEmpty() && !port.equals("0"))
-                .forEach(port -> addresses.add("node port " + port));
-        String type = text(spec, "/type");
-        return new Service(
-                !spec.path("selector").isEmpty() && !type.equals("ExternalName"),
-                type.equals("LoadBalancer"),
-                List.copyOf(addresses));
+    private static Node node(JsonNode object) {
+        return new Node(
+                Fields.all(object, "/spec/taints/[]")
+                        .filter(Details::evicts)
+                        .map(each -> new Taint(text(each, "/key"), text(each, "/value")))
+                        .toList(),
+                Fields.quantities(object.at("/status/allocatable")));
     }
 
-    private static Stream<String> texts(JsonNode array, String pointer) {
-        return array.valueStream().map(each -> text(each, pointer));
-    }
-
-    private static String text(JsonNode node, String pointer) {
-        return node.at(pointer).asText("");
+    private static boolean evicts(JsonNode taint) {
+        return text(taint, "/effect").equals("NoExecute");
     }
 }

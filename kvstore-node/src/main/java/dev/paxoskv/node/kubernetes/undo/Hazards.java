@@ -2,50 +2,83 @@ package dev.paxoskv.node.kubernetes.undo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.Keys;
+import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the Services and claims whose return would do harm, because their address or volume has changed hands. No
- * transaction can have that as a condition, so it is checked for the plan, and again right before each write. An instance
- * reads the addresses once.
+ * Finds the objects whose return would do harm, because one of their {@link Allocations} or their volume has changed hands.
+ * No transaction can have that as a condition, so it is checked for the plan, and again during the writes. An instance reads
+ * each resource that it needs once.
  */
 public final class Hazards {
-    /** Stands for the addresses of a Service that cannot be read. */
-    private static final String ANY_ADDRESS = "";
+    /** A conflict between pods does not last, because the kubelet ends it. So only the plan reads all pods. */
+    private static final Set<String> CHECKED_AGAIN =
+            Set.of(ObjectKey.SERVICES, ObjectKey.CLAIMS, ObjectKey.RESOURCE_CLAIMS);
 
     private final Registry registry;
     private final State now;
-    private @Nullable Map<String, ObjectKey> holders;
+    private final Predicate<String> isWanted;
+    private final Map<String, Holders> holders = new HashMap<>();
+    private @Nullable Map<String, StoredObject> volumes;
+    private long read;
+    private long checked;
 
     public Hazards(Target target, State now) {
+        this(target, now, _ -> true);
+    }
+
+    /** @param isWanted selects the names of the allocations that will be asked for */
+    Hazards(Target target, State now, Predicate<String> isWanted) {
         this.registry = target.registry();
         this.now = now;
+        this.isWanted = isWanted;
+    }
+
+    /**
+     * Whether this has checked half as many writes as it has read objects. If a new instance takes over then, the reads grow
+     * only as fast as the writes, and the age of what was read stays in proportion to the time that reading it takes.
+     */
+    public boolean isSpent() {
+        return 2 * checked >= read;
     }
 
     /** Throws a {@link Refusal} if a planned write has become harmful. One that will find its key taken is not. */
     public void check(byte[] key, byte[] value) {
         ObjectKey place = registry.parse(key);
-        if (place == null || !(place.is(ObjectKey.SERVICES) || place.is(ObjectKey.CLAIMS))) {
+        if (place == null || !CHECKED_AGAIN.contains(place.resource())) {
             return;
         }
-        Optional<String> hazard = of(StoredObject.of(place, value));
+        checked++;
+        Optional<String> hazard = of(StoredObject.of(place, value), Map.of());
         if (hazard.isPresent() && now.get(key) == null) {
             throw new Refusal(
                     place + " can no longer return: " + hazard.get() + ". Run the command again for a new plan");
         }
     }
 
-    /** Returns why an object must not return. */
-    Optional<String> of(StoredObject object) {
-        if (object.details() instanceof Details.Service service) {
-            return service.addresses().stream()
-                    .flatMap(address -> taken(address).stream())
-                    .findFirst();
+    /** Counts the allocations of an object that returns as taken. */
+    void reserve(StoredObject object) {
+        if (!object.allocations().isEmpty()) {
+            holdersLike(object).add(object);
+        }
+    }
+
+    /**
+     * Returns why an object must not return.
+     *
+     * @param allocatable of the node of a pod
+     */
+    Optional<String> of(StoredObject object, Map<String, BigDecimal> allocatable) {
+        if (!object.allocations().isEmpty()) {
+            return holdersLike(object).conflict(object, allocatable);
         }
         StoredObject volume = volumeOf(object);
         if (volume == null || !(volume.details() instanceof Details.Volume details)) {
@@ -81,6 +114,16 @@ public final class Hazards {
                 : Optional.empty();
     }
 
+    /** Returns the nodes that can reach the volume of a claim; none if it is not local. */
+    List<ObjectKey> hostsOf(StoredObject object) {
+        StoredObject volume = volumeOf(object);
+        return volume != null && volume.details() instanceof Details.Volume details
+                ? details.hosts().stream()
+                        .map(host -> ObjectKey.clusterWide(ObjectKey.NODES, host))
+                        .toList()
+                : List.of();
+    }
+
     /** Whether the volume of a claim exists, but cannot be checked. */
     boolean hasUnreadableVolume(StoredObject object) {
         StoredObject volume = volumeOf(object);
@@ -91,34 +134,30 @@ public final class Hazards {
         if (!(object.details() instanceof Details.Claim(String name)) || name.isEmpty()) {
             return null;
         }
-        ObjectKey key = ObjectKey.clusterWide(ObjectKey.VOLUMES, name);
-        KeyValue volume = now.get(registry.keyOf(key));
-        return volume == null ? null : StoredObject.of(key, volume.value());
+        if (volumes == null) {
+            Map<String, StoredObject> found = new HashMap<>();
+            readAll(ObjectKey.VOLUMES, volume -> found.put(volume.key().name(), volume));
+            volumes = found;
+        }
+        return volumes.get(name);
     }
 
-    private Optional<String> taken(String address) {
-        if (holders == null) {
-            holders = readHolders();
-        }
-        if (holders.containsKey(address)) {
-            return Optional.of("its " + address + " now belongs to " + holders.get(address)
-                    + ". Delete that Service first, or create this one anew with another address");
-        }
-        return Optional.ofNullable(holders.get(ANY_ADDRESS))
-                .map(holder -> "its " + address + " may belong to " + holder + ", which is encrypted or unreadable");
+    private Holders holdersLike(StoredObject object) {
+        return holders.computeIfAbsent(object.key().resource(), resource -> {
+            Holders found = new Holders(isWanted);
+            readAll(resource, found::add);
+            return found;
+        });
     }
 
-    private Map<String, ObjectKey> readHolders() {
-        Map<String, ObjectKey> found = new HashMap<>();
-        byte[] prefix = registry.directoryOf(ObjectKey.SERVICES).getBytes(UTF_8);
+    private void readAll(String resource, Consumer<StoredObject> receiver) {
+        byte[] prefix = registry.directoryOf(resource).getBytes(UTF_8);
         now.range(prefix, Keys.prefixEnd(prefix), true).forEachRemaining(entry -> {
             ObjectKey key = registry.parse(entry.key());
-            if (key != null && StoredObject.of(key, entry.value()).details() instanceof Details.Service service) {
-                service.addresses().forEach(address -> found.put(address, key));
-            } else if (key != null) {
-                found.put(ANY_ADDRESS, key);
+            if (key != null) {
+                read++;
+                receiver.accept(StoredObject.of(key, entry.value()));
             }
         });
-        return found;
     }
 }

@@ -13,6 +13,11 @@ public record ObjectKey(String resource, String namespace, String name) {
     static final String CLAIMS = "persistentvolumeclaims";
     static final String VOLUMES = "persistentvolumes";
     static final String PODS = "pods";
+    static final String NODES = "nodes";
+    static final String SECRETS = "secrets";
+    static final String RESOURCE_CLAIMS = "resourceclaims";
+    static final String SNAPSHOT_CONTENTS = "volumesnapshotcontents.snapshot.storage.k8s.io";
+    static final String GROUP_SNAPSHOT_CONTENTS = "volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io";
 
     static ObjectKey clusterWide(String resource, String name) {
         return new ObjectKey(resource, "", name);

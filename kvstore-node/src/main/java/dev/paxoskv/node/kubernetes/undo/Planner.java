@@ -3,6 +3,7 @@ package dev.paxoskv.node.kubernetes.undo;
 import dev.paxoskv.node.kubernetes.undo.UndoPlan.Outcome;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.Keys;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -25,22 +26,26 @@ public final class Planner {
     private final Target target;
     private final State then;
     private final State now;
+    private final Instant time;
     private final SortedMap<String, Map<Outcome, Long>> counts = new TreeMap<>();
 
-    private Planner(Target target, State then, State now) {
+    private Planner(Target target, State then, State now, Instant time) {
         this.target = target;
         this.then = then;
         this.now = now;
+        this.time = time;
     }
 
     /**
      * Returns the plan, or throws a {@link Refusal}.
      *
      * @param revision that of the older state
+     * @param time the present, for objects that expire
      * @param oldValues receives the old value of each key that the plan may name, because the plan has no values
      */
-    public static UndoPlan plan(Target target, long revision, State then, State now, Consumer<KeyValue> oldValues) {
-        Planner planner = new Planner(target, then, now);
+    public static UndoPlan plan(
+            Target target, long revision, State then, State now, Instant time, Consumer<KeyValue> oldValues) {
+        Planner planner = new Planner(target, then, now, time);
         long backSince = planner.checkTarget(revision);
         return planner.plan(planner.readOld(oldValues), backSince);
     }
@@ -107,7 +112,7 @@ public final class Planner {
         };
     }
 
-    /** Reads what is now in the place of some objects, and of their owners, namespaces and CRDs. */
+    /** Reads what is now in the place of some objects, and of their owners, namespaces, CRDs and references. */
     private Inventory readCurrent(List<StoredObject> objects) {
         Set<ObjectKey> wanted = new HashSet<>();
         for (StoredObject object : objects) {
@@ -115,6 +120,9 @@ public final class Planner {
             wanted.add(ObjectKey.clusterWide(ObjectKey.NAMESPACES, object.key().namespace()));
             wanted.add(ObjectKey.clusterWide(ObjectKey.CRDS, object.key().resource()));
             object.owners().forEach(owner -> Inventory.placesOf(object, owner).forEach(wanted::add));
+            object.references().stream()
+                    .filter(reference -> reference.tie() != References.Tie.USES) // those count only if they are old objects
+                    .forEach(reference -> wanted.add(reference.key()));
         }
         return Inventory.read(
                 target.registry(),
@@ -132,9 +140,9 @@ public final class Planner {
         List<StoredObject> deleted =
                 old.all().stream().filter(dependencies::isDeletedWithTarget).toList();
         Inventory current = readCurrent(List.copyOf(old.all()));
-        Verdicts verdicts = new Verdicts(target, old, current, dependencies, now, backSince);
+        Verdicts verdicts = new Verdicts(target, old, current, dependencies, now, backSince, time);
         verdicts.decide(root, deleted);
-        deleted.forEach(each -> count(each.key(), verdicts.of(each)));
+        deleted.forEach(each -> count(each.key(), verdicts.isBroken(each) ? Outcome.LOST : verdicts.of(each)));
 
         List<StoredObject> returning = deleted.stream()
                 .filter(each -> verdicts.of(each) == Outcome.RESTORE && !each.equals(root))
@@ -152,7 +160,7 @@ public final class Planner {
                 targetStage,
                 counts,
                 verdicts.losses(),
-                Warnings.of(target, stages, old, current, dependencies, verdicts.hazards()));
+                Warnings.of(target, stages, old, current, dependencies, verdicts));
     }
 
     private UndoPlan.Stage keysOf(List<List<StoredObject>> groups) {

@@ -19,7 +19,7 @@ record Registry(String prefix) {
             "services/endpoints", "endpoints",
             "controllers", "replicationcontrollers",
             "ingress", "ingresses",
-            "minions", "nodes");
+            "minions", ObjectKey.NODES);
 
     /** Reads {@code --etcd-prefix} as the API server does, which adds and removes slashes. */
     static Registry at(String etcdPrefix) {

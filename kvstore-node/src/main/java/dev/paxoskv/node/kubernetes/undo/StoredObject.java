@@ -3,15 +3,18 @@ package dev.paxoskv.node.kubernetes.undo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.paxoskv.node.kubernetes.KubernetesObject;
+import dev.paxoskv.node.kubernetes.undo.Allocations.Allocation;
+import dev.paxoskv.node.kubernetes.undo.References.Reference;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * What a plan needs to know of an object. It is much smaller than the value.
  *
  * @param uid empty if the value is encrypted or cannot be decoded; nothing else is known then
  * @param version of the API in which it is stored, such as {@code v1}
- * @param finalizer one that a controller outside Kubernetes has set; empty if there is none
+ * @param finalizer one that may have removed something outside the store; empty if there is none
  */
 record StoredObject(
         ObjectKey key,
@@ -20,7 +23,26 @@ record StoredObject(
         boolean isTerminating,
         List<Owner> owners,
         String finalizer,
-        Details details) {
+        Details details,
+        List<Reference> references,
+        List<Allocation> allocations) {
+
+    /** These only delay a deletion, or the plan itself checks what they remove. */
+    private static final Set<String> HARMLESS_FINALIZERS = Set.of(
+            "orphan",
+            "foregroundDeletion",
+            "batch.kubernetes.io/job-tracking",
+            "customresourcecleanup.apiextensions.k8s.io",
+            "gateway-exists-finalizer.gateway.networking.k8s.io",
+            "kubernetes.io/pvc-protection",
+            "kubernetes.io/vac-protection",
+            "networking.k8s.io/service-cidr-finalizer",
+            "provisioner.storage.kubernetes.io/cloning-protection",
+            "resource.kubernetes.io/delete-protection",
+            "service.kubernetes.io/load-balancer-cleanup",
+            "snapshot.storage.kubernetes.io/pvc-as-source-protection",
+            "snapshot.storage.kubernetes.io/volumesnapshot-as-source-protection",
+            "snapshot.storage.kubernetes.io/volumesnapshot-bound-protection");
 
     /** An owner reference. The owner is cluster-wide, or in the namespace of its dependent. */
     record Owner(String uid, String kind, String name) {
@@ -44,6 +66,7 @@ record StoredObject(
         JsonNode metadata = tree.path("metadata");
         String uid = metadata.path("uid").asText();
         String apiVersion = tree.path("apiVersion").asText();
+        Details details = uid.isEmpty() ? Details.NONE : Details.of(key.resource(), tree);
         return new StoredObject(
                 key,
                 uid,
@@ -59,10 +82,12 @@ record StoredObject(
                 metadata.path("finalizers")
                         .valueStream()
                         .map(JsonNode::asText)
-                        .filter(name -> !name.matches("([a-z.]+\\.)?kubernetes\\.io/.*|.*\\.k8s\\.io"))
+                        .filter(name -> !HARMLESS_FINALIZERS.contains(name))
                         .findFirst()
                         .orElse(""),
-                uid.isEmpty() ? Details.NONE : Details.of(key.resource(), tree));
+                details,
+                details instanceof Details.Recreated ? List.of() : References.of(key, tree, details),
+                Allocations.of(key.resource(), tree));
     }
 
     boolean isReadable() {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * @param stages in the order of execution; controllers need time to see each one before the next
  * @param targetStage the index of the stage that has only the target; -1 if the target is back already
  * @param counts the number of objects, by resource and outcome
- * @param losses what cannot return, and why
+ * @param losses what cannot return, or will not work, and why
  * @param warnings what returns, but may surprise
  */
 public record UndoPlan(
@@ -23,6 +23,14 @@ public record UndoPlan(
 
     /** One generation of objects. The keys of a group belong in one transaction. */
     public record Stage(List<List<byte[]>> groups) {}
+
+    /** Returns the number of keys in the stages, which can include lost objects. */
+    public long writes() {
+        return stages.stream()
+                .flatMap(stage -> stage.groups().stream())
+                .mapToLong(List::size)
+                .sum();
+    }
 
     /** Whether each object that the deletion has removed returns, or is not needed. */
     public boolean isComplete() {
@@ -51,7 +59,7 @@ public record UndoPlan(
         KEEP,
         /** A controller creates it anew, or it would have expired. */
         SKIP,
-        /** It cannot return. */
+        /** It cannot return, or it is written but will not work. */
         LOST
     }
 }

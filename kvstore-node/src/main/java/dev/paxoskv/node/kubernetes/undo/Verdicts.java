@@ -1,38 +1,71 @@
 package dev.paxoskv.node.kubernetes.undo;
 
+import dev.paxoskv.node.kubernetes.undo.Allocations.Allocation;
 import dev.paxoskv.node.kubernetes.undo.UndoPlan.Outcome;
 import dev.paxoskv.node.shell.ShellWord;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Decides which of the deleted objects return. */
+/** Decides which of the deleted objects return, and which of these will not work. */
 final class Verdicts {
+    /** An object counts as restored only if it lasts this long after the plan. */
+    private static final Duration LASTS = Duration.ofMinutes(2);
+
+    /** What must be known of an object before it may return. */
+    private static final Map<String, String> MUST_BE_READ =
+            Map.of(ObjectKey.PODS, "controller", ObjectKey.SERVICES, "address", ObjectKey.RESOURCE_CLAIMS, "device");
+
     private final Target target;
     private final Inventory old;
     private final Inventory current;
     private final Dependencies dependencies;
     private final State now;
     private final Hazards hazards;
+    private final Needs needs;
     private final long backSince;
+    private final Instant horizon;
 
     private final Map<StoredObject, Outcome> outcomes = new HashMap<>();
     private final List<String> losses = new ArrayList<>();
+
+    /** These are written, so that they hold their place until users supply what they lack. */
+    private final Set<StoredObject> broken = new HashSet<>();
 
     /** The number of the newest revision of each workload. */
     private final Map<StoredObject, Long> newest = new HashMap<>();
 
     /** @param backSince the revision at which the target has returned; 0 if it is missing */
-    Verdicts(Target target, Inventory old, Inventory current, Dependencies dependencies, State now, long backSince) {
+    Verdicts(
+            Target target,
+            Inventory old,
+            Inventory current,
+            Dependencies dependencies,
+            State now,
+            long backSince,
+            Instant time) {
         this.target = target;
         this.old = old;
         this.current = current;
         this.dependencies = dependencies;
         this.now = now;
-        this.hazards = new Hazards(target, now);
+        Set<String> allocations = old.all().stream()
+                .filter(each -> !(each.details() instanceof Details.Recreated))
+                .flatMap(each -> each.allocations().stream())
+                .map(Allocation::name)
+                .collect(Collectors.toSet());
+        this.hazards = new Hazards(target, now, allocations::contains);
+        this.needs = new Needs(old, current, each -> outcomes.getOrDefault(each, Outcome.LOST));
         this.backSince = backSince;
+        this.horizon = time.plus(LASTS);
         for (StoredObject each : old.all()) {
             if (each.details() instanceof Details.Revision(long number)) {
                 old.ownersOf(each).forEach(owner -> newest.merge(owner, number, Math::max));
@@ -59,15 +92,51 @@ final class Verdicts {
                 }
             }
         }
+        findBroken(others.stream().filter(each -> of(each) == Outcome.RESTORE).toList());
+    }
+
+    /** Lost data comes first in the list. Workloads are checked last, because a broken claim stops their pods. */
+    private void findBroken(List<StoredObject> returning) {
         List<String> data = new ArrayList<>();
-        for (StoredObject each : others) {
-            if (of(each) == Outcome.RESTORE) {
-                hazards.lostVolume(each)
-                        .ifPresent(reason -> data.add("the data of " + each.key() + ": " + reason
-                                + ". The claim returns as Lost, and its pods wait until you replace it"));
-            }
+        for (StoredObject each : returning) {
+            hazards.lostVolume(each).ifPresent(reason -> {
+                broken.add(each);
+                data.add("the data of " + each.key() + ": " + reason
+                        + ". The claim returns as Lost, and its pods wait until you replace it");
+            });
         }
         losses.addAll(0, data);
+        Map<Boolean, List<StoredObject>> isWorkload =
+                returning.stream().collect(Collectors.partitioningBy(each -> each.details() instanceof Details.Workload));
+        Stream.of(false, true)
+                .flatMap(which -> isWorkload.getOrDefault(which, List.of()).stream())
+                .filter(each -> !broken.contains(each))
+                .forEachOrdered(each -> defect(each).ifPresent(reason -> {
+                    broken.add(each);
+                    losses.add(each.key() + " in working order: " + reason);
+                }));
+    }
+
+    private Optional<String> defect(StoredObject object) {
+        if (object.details() instanceof Details.Workload workload
+                && workload.run() instanceof Run.Unfinished(Instant deadline)
+                && deadline.isBefore(horizon)) {
+            return Optional.of("it is written back, but fails, because its activeDeadlineSeconds end at " + deadline);
+        }
+        List<ObjectKey> hosts = hazards.hostsOf(object);
+        if (!hosts.isEmpty() && hosts.stream().allMatch(host -> old.get(host) != null && !needs.willExist(host))) {
+            return Optional.of("it is written back, but its volume is on the deleted node "
+                    + hosts.getFirst().name());
+        }
+        return Stream.concat(dependencies.replaceableClaimsOf(object).stream(), needs.used(object))
+                .filter(used -> broken.contains(used) || !needs.willExist(used.key()))
+                .findFirst()
+                .map(used -> "it is written back, but does not work until you replace " + used.key());
+    }
+
+    /** Whether an object is written, and will not work. It counts as lost. */
+    boolean isBroken(StoredObject object) {
+        return broken.contains(object);
     }
 
     /** An object that was not deleted with the target is no part of the plan, and counts as lost. */
@@ -87,18 +156,41 @@ final class Verdicts {
         if (current.get(object.key()) != null) {
             return Outcome.KEEP;
         }
-        if (isRecreated(object)) {
+        if (isRecreated(object) || expires(object)) {
             return Outcome.SKIP;
         }
-        return obstacle(object)
+        Optional<String> reason = obstacle(object)
                 .or(() -> missingContainer(object))
-                .or(() -> hazards.of(object))
-                .or(() -> missedItsTurn(object))
-                .map(reason -> lose(object, reason))
-                .orElse(Outcome.RESTORE);
+                .or(() -> needs.lostBinding(object))
+                .or(() -> unrepeatable(object))
+                .or(() -> hazards.of(object, needs.allocatable(object)))
+                .or(() -> missedItsTurn(object));
+        if (reason.isPresent()) {
+            return lose(object, reason.get());
+        }
+        hazards.reserve(object);
+        return Outcome.RESTORE;
     }
 
-    private boolean isRecreated(StoredObject object) {
+    private boolean expires(StoredObject object) {
+        return object.details() instanceof Details.Workload workload
+                && workload.run() instanceof Run.Finished(Instant expiry)
+                && expiry.isBefore(horizon);
+    }
+
+    private static Optional<String> unrepeatable(StoredObject object) {
+        return object.details() instanceof Details.Workload workload
+                        && workload.run() instanceof Run.Unrepeatable(String reason)
+                ? Optional.of(reason + ". Create this pod anew")
+                : Optional.empty();
+    }
+
+    /** Whether a controller creates an object anew, so that the plan does not write it. */
+    boolean isRecreated(StoredObject object) {
+        if (object.details() instanceof Details.Mirror) {
+            // Before the target, its controller fails to create it, and no pod would remind the controller later.
+            return dependencies.isLate(object);
+        }
         if (object.details() instanceof Details.Revision(long number)) {
             // After the target, the controller of a workload creates its current revision before the plan could.
             return old.ownersOf(object).stream()
@@ -123,9 +215,8 @@ final class Verdicts {
                     + (key.is(ObjectKey.CRDS) ? "--crd " : "--namespace ") + key.name();
         } else if (key.is(ObjectKey.VOLUMES) || (target.isNamespace() && !target.contains(key))) {
             reason = "it is cluster-wide, and was collected with its owner. Afterwards, you can revert its key";
-        } else if (!object.isReadable() && (key.is(ObjectKey.PODS) || key.is(ObjectKey.SERVICES))) {
-            reason = "it is encrypted or unreadable, so its " + (key.is(ObjectKey.PODS) ? "controller" : "address")
-                    + " is unknown";
+        } else if (!object.isReadable() && MUST_BE_READ.containsKey(key.resource())) {
+            reason = "it is encrypted or unreadable, so its " + MUST_BE_READ.get(key.resource()) + " is unknown";
         } else {
             return Optional.empty();
         }
@@ -196,7 +287,7 @@ final class Verdicts {
                                 + claim.key().name() + " does not return");
             }
         }
-        return Outcome.RESTORE;
+        return needs.collection(object).map(reason -> lose(object, reason)).orElse(Outcome.RESTORE);
     }
 
     private boolean hasLivingOwner(StoredObject object) {

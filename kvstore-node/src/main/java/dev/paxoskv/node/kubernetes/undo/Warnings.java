@@ -18,7 +18,7 @@ final class Warnings {
             Inventory old,
             Inventory current,
             Dependencies dependencies,
-            Hazards hazards) {
+            Verdicts verdicts) {
         List<List<StoredObject>> groups = stages.stream().flatMap(List::stream).toList();
         List<Warning> lines = new ArrayList<>();
         if (!target.isNamespace() && groups.stream().flatMap(List::stream).anyMatch(dependencies::isLate)) {
@@ -37,32 +37,36 @@ final class Warnings {
                         "returns together with objects that it owns. Restart kube-controller-manager first, because"
                                 + " its garbage collector remembers deleted owners, and could delete these again"),
                 false));
-        lines.addAll(describe(groups.stream().flatMap(List::stream), each -> ofReturning(each, hazards), false));
-        lines.addAll(describe(old.all().stream(), each -> ofOthers(target, each, current, dependencies), true));
+        lines.addAll(describe(groups.stream().flatMap(List::stream), each -> ofReturning(each, verdicts), false));
+        lines.addAll(describe(
+                old.all().stream().filter(each -> !(isReplaced(each, current) && verdicts.isRecreated(each))),
+                each -> ofOthers(target, each, current, dependencies),
+                true));
         return lines;
     }
 
-    private static Stream<String> ofReturning(StoredObject object, Hazards hazards) {
+    private static Stream<String> ofReturning(StoredObject object, Verdicts verdicts) {
         Stream.Builder<String> found = Stream.builder();
         if (!object.isReadable()) {
-            found.add("encrypted or unreadable, and returns unchecked. If it has an owner that does not return, or was"
-                    + " already being deleted, Kubernetes deletes it again");
+            found.add("encrypted or unreadable, and returns unchecked. If it has an owner or a service account that does"
+                    + " not return before it, or was already being deleted, Kubernetes deletes it again");
         }
-        if (hazards.hasUnreadableVolume(object)
+        if (verdicts.hazards().hasUnreadableVolume(object)
                 || (!object.isReadable() && object.key().is(ObjectKey.CLAIMS))) {
             found.add("the plan cannot check whether its volume still has the data");
         }
         if (!object.finalizer().isEmpty()) {
             found.add("what the finalizer " + object.finalizer() + " has removed does not return");
         }
-        if (object.details() instanceof Details.Workload workload && workload.runsAgain()) {
+        if (object.details() instanceof Details.Workload workload
+                && workload.run() instanceof Run.Unfinished
+                && !verdicts.isBroken(object)) {
             found.add("was not finished, and runs again");
         }
         if (object.details() instanceof Details.Service service && service.hasLoadBalancer()) {
             found.add("its load balancer does not return. A new one can have another address");
         }
-        if (object.details() instanceof Details.Service service
-                && service.addresses().stream().anyMatch(address -> address.startsWith("node port"))) {
+        if (object.allocations().stream().anyMatch(each -> each.kind() == Allocations.Kind.NODE_PORT)) {
             found.add("the API server takes up to three minutes to reserve its node port again. Create no Service with"
                     + " a node port until then");
         }
@@ -82,10 +86,12 @@ final class Warnings {
         if (existing != null && existing.isTerminating()) {
             return Stream.of("is still being deleted, and is left as it is");
         }
-        boolean isReplaced = existing != null && existing.isReadable() && !existing.isSameAs(object);
-        return isReplaced && !(object.details() instanceof Details.Recreated)
-                ? Stream.of("was created anew, and is left as it is")
-                : Stream.of();
+        return isReplaced(object, current) ? Stream.of("was created anew, and is left as it is") : Stream.of();
+    }
+
+    private static boolean isReplaced(StoredObject object, Inventory current) {
+        StoredObject existing = current.get(object.key());
+        return existing != null && existing.isReadable() && !existing.isSameAs(object);
     }
 
     private static List<Warning> describe(

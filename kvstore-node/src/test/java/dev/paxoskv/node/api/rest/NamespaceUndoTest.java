@@ -314,6 +314,39 @@ class NamespaceUndoTest extends HttpTestBase {
     }
 
     @Test
+    void stopsIfADeviceIsTakenBetweenTwoStages() {
+        Manifest claim = Manifest.deviceClaim("shop/gpu", "'device': 'gpu-0'").ownedBy(CHILD);
+        Manifest first = Manifest.deviceClaim("shop/first", "'device': 'gpu-1'");
+        write(SHOP, WEB, CHILD, claim, first);
+        IntStream.range(0, 10).forEach(i -> write(Manifest.deviceClaim("other/" + i, "'device': 'tpu-" + i + "'")));
+        remove(SHOP, WEB, CHILD, claim, first);
+        store.beforeWrites(() -> {
+            if (exists(WEB)) {
+                store.beforeWrites(() -> {});
+                write(Manifest.deviceClaim("other/gpu", "'device': 'gpu-0'"));
+            }
+        });
+
+        CommandLineRun run = revert(UNDO);
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(run.errors()).contains("discarded the plan", "gpu-0 now belongs to resourceclaims other/gpu");
+        assertThat(exists(claim)).isFalse();
+    }
+
+    @Test
+    void countsAClaimWithoutItsVolumeAsLostAndWritesIt() {
+        Manifest claim = Manifest.claim("shop/data", "pv-1");
+        write(SHOP, claim);
+        remove(SHOP, claim);
+        assertThat(refused("--namespace shop", ExitCode.ERROR)).contains("Revert 2 keys?");
+
+        assertThat(incomplete(revert(UNDO)).text())
+                .contains("1 to restore, 0 to keep, 0 to skip, 1 lost", "reverted 2 keys");
+        assertThat(returned(claim)).isLessThan(returned(SHOP));
+    }
+
+    @Test
     void aResumeWritesAgainWhatWasDeletedMeanwhile() {
         createAndDelete();
         String resume = interruptAt(SHOP);

@@ -49,6 +49,17 @@ public record Manifest(String path, ObjectNode json, boolean isEncrypted) {
         return of("Service", "services/specs/" + name).with("/spec", spec);
     }
 
+    /** A ResourceClaim with one device, of which these fields are given. */
+    public static Manifest deviceClaim(String name, String fields) {
+        return of("ResourceClaim", "resourceclaims/" + name)
+                .with("/status/allocation/devices", "{'results': [{'driver': 'd', 'pool': 'n1', " + fields + "}]}");
+    }
+
+    /** A pod that runs on the node {@code n1}. */
+    public static Manifest runningPod(String name) {
+        return of("Pod", "pods/" + name).with("/spec", "{'nodeName': 'n1'}").with("/status", "{'phase': 'Running'}");
+    }
+
     /** Returns the retained volume of this claim. */
     public Manifest volume() {
         return of(

@@ -2,119 +2,18 @@ package dev.paxoskv.node.kubernetes.undo;
 
 import static dev.paxoskv.node.kubernetes.undo.Manifest.claim;
 import static dev.paxoskv.node.kubernetes.undo.Manifest.service;
-import static dev.paxoskv.node.kubernetes.undo.Manifest.statefulSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.kubernetes.undo.UndoPlan.Outcome;
-import dev.paxoskv.node.statemachine.command.KeyValue;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The plans for a namespace and a CRD, from two states in memory. */
-class PlannerTest {
-    private static final Manifest SHOP = Manifest.namespace("shop");
-    private static final Manifest CRD = Manifest.crd("widgets.example.com");
-    private static final Manifest WIDGET = Manifest.of("Widget", "example.com/widgets/shop/w");
-    private static final Manifest WEB = Manifest.of("Deployment", "deployments/shop/web");
-    private static final Manifest SECRET = Manifest.of("Secret", "secrets/shop/s");
-    private static final Manifest DB = statefulSet("shop/db");
-    private static final Manifest DATA = claim("shop/data-db-0", "pv-1");
-    private static final Target NAMESPACE = Target.namespace("/registry", "shop");
-    private static final Target DEFINITION = Target.crd("/registry", "widgets.example.com");
-
-    private final Store then = new Store();
-    private final Store now = new Store();
-    private long revision;
-
-    private static final class Store implements State {
-        final TreeMap<String, KeyValue> keys = new TreeMap<>();
-        final Map<String, Long> deletions = new HashMap<>();
-        final List<String> valuesRead = new ArrayList<>();
-        int ranges;
-
-        void put(String key, String value, long created, long lease) {
-            keys.put(key, new KeyValue(key.getBytes(UTF_8), value.getBytes(UTF_8), created, created, 1, lease));
-        }
-
-        @Override
-        public Iterator<KeyValue> range(byte[] from, byte[] to, boolean withValues) {
-            Map<String, KeyValue> found = keys.subMap(text(from), text(to));
-            ranges++;
-            valuesRead.addAll(withValues ? found.keySet() : List.of());
-            return found.values().stream()
-                    .map(each -> withValues ? each : each.withoutValue())
-                    .iterator();
-        }
-
-        @Override
-        public long deletionOf(byte[] key) {
-            return deletions.getOrDefault(text(key), 0L);
-        }
-    }
-
-    private static String text(byte[] bytes) {
-        return new String(bytes, UTF_8);
-    }
-
-    private void deleted(Manifest... objects) {
-        for (Manifest each : objects) {
-            then.put(each.key(), each.value(), ++revision, 0);
-        }
-    }
-
-    private void created(Manifest... objects) {
-        for (Manifest each : objects) {
-            now.put(each.key(), each.value(), ++revision, 0);
-        }
-    }
-
-    private void untouched(Manifest... objects) {
-        for (Manifest each : objects) {
-            deleted(each);
-            now.put(each.key(), each.value(), revision, 0);
-        }
-    }
-
-    private UndoPlan plan(Target target) {
-        return Planner.plan(target, 42, then, now, _ -> {});
-    }
-
-    /** Returns a line for each stage, with a plus between the keys of a group. */
-    private List<String> stages(Target target) {
-        return plan(target).stages().stream()
-                .map(stage -> stage.groups().stream()
-                        .map(group -> group.stream()
-                                .map(key -> text(key).substring(target.prefix().length))
-                                .collect(Collectors.joining("+")))
-                        .collect(Collectors.joining(" ")))
-                .toList();
-    }
-
-    private static String stage(Manifest... objects) {
-        return List.of(objects).stream().map(Manifest::path).collect(Collectors.joining(" "));
-    }
-
-    private String losses(Target target) {
-        return String.join("\n", plan(target).losses());
-    }
-
-    private String warnings(Target target) {
-        return plan(target).warnings().stream().map(each -> each.line(2)).collect(Collectors.joining("\n"));
-    }
-
-    private void assertRefused(Target target, String... parts) {
-        assertThatThrownBy(() -> plan(target)).isInstanceOf(Refusal.class).hasMessageContainingAll(parts);
-    }
-
+class PlannerTest extends PlannerTestBase {
     @Test
     void writesOwnersFirstAndTheNamespaceLast() {
         Manifest web = WEB.controlledBy(WIDGET);
@@ -237,7 +136,7 @@ class PlannerTest {
                 claim("shop/web-1-scratch", "gone").controlledBy(pod));
 
         assertThat(stages(NAMESPACE))
-                .containsExactly(stage(WEB, slice, bare, endpoints, manual, selecting), stage(mirror), stage(SHOP));
+                .containsExactly(stage(WEB, slice, bare, manual, selecting), stage(endpoints), stage(mirror), stage(SHOP));
         assertThat(losses(NAMESPACE)).isEmpty();
         assertThat(warnings(NAMESPACE)).isEqualTo("pods shop/bare: was not finished, and runs again");
         deleted(Manifest.of("Pod", "pods/shop/c"), Manifest.of("Pod", "pods/shop/d"));
@@ -253,6 +152,7 @@ class PlannerTest {
                 Manifest.of("Job", "jobs/shop/open").with("/status", condition.formatted("False")),
                 service("shop/lb", "{'type': 'LoadBalancer'}"),
                 WIDGET.with("/metadata", "{'finalizers': ['example.com/bucket']}"),
+                WEB.with("/metadata", "{'finalizers': ['addon.kubernetes.io/disk']}"),
                 SECRET.with("/metadata", "{'finalizers': ['kubernetes.io/pvc-protection']}"));
 
         assertThat(plan(NAMESPACE).counts()).containsEntry("jobs", Map.of(Outcome.RESTORE, 2L));
@@ -260,6 +160,7 @@ class PlannerTest {
                 .containsExactly(
                         "services shop/lb: its load balancer does not return. A new one can have another address",
                         "jobs shop/open: was not finished, and runs again",
+                        "deployments shop/web: what the finalizer addon.kubernetes.io/disk has removed does not return",
                         "widgets.example.com shop/w: what the finalizer example.com/bucket has removed does not return");
     }
 
@@ -339,6 +240,9 @@ class PlannerTest {
         deleted(SHOP, DB, DATA, DATA.volume());
         assertThat(stages(NAMESPACE)).containsExactly(stage(DATA), stage(DB), stage(SHOP));
         assertThat(losses(NAMESPACE)).contains("the data of persistentvolumeclaims shop/data-db-0", "pv-1 was deleted");
+        assertBroken(DB, "until you replace persistentvolumeclaims shop/data-db-0");
+        assertThat(plan(NAMESPACE).counts()).containsEntry("persistentvolumeclaims", Map.of(Outcome.LOST, 1L));
+        assertThat(plan(NAMESPACE).writes()).isEqualTo(3);
 
         created(claim("shop/other", "pv-1").volume());
         assertThat(stages(NAMESPACE)).containsExactly(stage(DATA), stage(DB), stage(SHOP));
