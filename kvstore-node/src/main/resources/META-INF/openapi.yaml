@@ -5898,6 +5898,7 @@ components:
         | 409 | `locked` | yes | Another lease owns the lock, or another key blocks it. |
         | 409 | `lease_exists`, `user_exists`, `role_exists` | no | The id or name is taken. |
         | 409 | `too_many_quotas`, `too_many_classes`, `too_many_users`, `too_many_roles`, `too_many_permissions`, `too_many_members` | no | The cluster has the maximum number of these already. |
+        | 409 | `metadata_too_large` | no | Users, roles, quotas and classes have filled their memory. Remove some, or raise the heap of all members. |
         | 409 | `auth_not_enabled` | no | Authentication is disabled, so no login is needed. |
         | 409 | `root_user_not_found`, `root_role_not_granted` | no | Authentication cannot be enabled until the user `root` exists and has the role `root`. |
         | 409 | `change_in_progress` | yes | The previous change of the members or of the leader is not complete. |

@@ -64,9 +64,13 @@ public final class MemoryPlan {
     /** More than any log entry with the default limits for requests. */
     private static final long LEAST_VALUE_BYTES = 4 * MIB;
 
+    /** As the launcher sets it. */
+    private static final long REGION_BYTES = 4 * MIB;
+
     private static final int QUEUES = 2;
     private static final int CLIENT_PORTS = 2;
     private static final int HEAP_OF_CALL = 32 << 10;
+    private static final int HEAP_OF_ELEMENT = 2 << 10;
 
     /** What a stream uses on the HTTP port. On the gRPC port, it uses half as much. */
     private static final int LASTING_CALL_BYTES = 8 << 10;
@@ -210,6 +214,29 @@ public final class MemoryPlan {
     /** Returns the smallest heap whose {@link #valueBytes()} are at least this many. */
     public static long heapForValue(long bytes) {
         return VALUE_COPIES * bytes;
+    }
+
+    /** The limit for the users, roles, quotas and classes. It is beyond the plan, because most stores have few of them. */
+    public long metadataBytes() {
+        return heap / 8;
+    }
+
+    /**
+     * The limit for the decoded requests of all ports that are in no queue. It is beyond the plan too, because they usually enter
+     * one at once. It equals the most that can arrive at one port.
+     */
+    public long decodedBytes() {
+        return heap / 16 * 3;
+    }
+
+    /** The heap for an array of this size. From half of a region on, the JVM's collector gives it whole regions. */
+    public static long heapOfArray(long bytes) {
+        return bytes < REGION_BYTES / 2 ? bytes : Math.ceilDiv(bytes, REGION_BYTES) * REGION_BYTES;
+    }
+
+    /** The limit for the elements of all lists in one request. They fill at most half of the {@link #decodedBytes()}. */
+    public int requestElements() {
+        return (int) Math.min(Integer.MAX_VALUE, heap / HEAP_OF_ELEMENT);
     }
 
     /** The limit for one revision of etcd in the process that follows it. */

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.service;
 
 import dev.paxoskv.node.fairness.Cost;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
@@ -51,6 +52,8 @@ final class Access {
     private final Turns turns;
     private final Levels levels;
     private final SealedWrites sealed;
+    private final MetadataLimit metadata =
+            new MetadataLimit(MemoryPlan.ofProcess().metadataBytes());
     private final ReadPool reads = new ReadPool("client-read-", Turns.LIST_THREADS);
 
     /** A hash reads the whole store, and must not delay other reads. */
@@ -200,12 +203,25 @@ final class Access {
         if (isAudited(operation)) {
             request.audit().administers(OperationText.of(operation));
         }
-        if (!protectsAdministration || !isProtected(operation)) {
+        if (!isProtected(operation)) {
             return writeAtLevel(request, operation);
+        }
+        if (!protectsAdministration) {
+            return writeIfItFits(request, operation);
         }
         return request.await(node.read(Consistency.LINEARIZABLE)).thenCompose(view -> {
             requireRootWithoutUsers(request, view.auth());
-            return writeAtLevel(request, operation);
+            return writeIfItFits(request, operation);
+        });
+    }
+
+    private CompletableFuture<Reply> writeIfItFits(RequestContext request, Operation operation) {
+        return metadata.admit(node.applied(), operation, () -> writeAtLevel(request, operation), () -> {
+            rights(request).requireAdministrator();
+            ErrorCode invalid = OperationValidator.check(operation, Limits.DEFAULT);
+            return CompletableFuture.completedFuture(new Reply.Failure(
+                    invalid == null ? ErrorCode.METADATA_TOO_LARGE : invalid,
+                    node.status().revision()));
         });
     }
 

@@ -70,14 +70,14 @@ final class AuthTable {
             return error;
         }
         TreeMap<String, Role> roles = new TreeMap<>();
-        copy.roles().forEach((name, permissions) -> roles.put(name, Role.imported(name, permissions)));
+        copy.roles().forEach((name, permissions) -> roles.put(name, Role.copied(name, permissions)));
         TreeMap<String, User> users = new TreeMap<>();
         copy.users().forEach((name, account) -> {
             User old = state.user(name);
             long credential = old != null && Arrays.equals(old.password(), account.password())
                     ? old.credential()
                     : version.revision();
-            users.put(name, new User(name, account.password(), credential, account.roles(), roles));
+            users.put(name, new User(name, account.password(), credential, account.roles()));
         });
         state = new AuthState(version.enabled(), version.revision(), users, roles, state.tokenKeys());
         return null;
@@ -130,7 +130,7 @@ final class AuthTable {
         if (state.users().size() >= MAX_USERS) {
             return ErrorCode.TOO_MANY_USERS;
         }
-        put(user(add.name(), add.password(), state.revision() + 1, List.of()));
+        put(new User(add.name(), add.password(), state.revision() + 1, List.of()));
         return null;
     }
 
@@ -143,7 +143,7 @@ final class AuthTable {
         }
         TreeMap<String, User> users = new TreeMap<>(state.users());
         users.remove(name);
-        change(users, new TreeMap<>(state.roles()));
+        change(users, state.roles());
         return null;
     }
 
@@ -154,7 +154,7 @@ final class AuthTable {
             return ErrorCode.USER_NOT_FOUND;
         }
         byte[] password = user.password().length == 0 ? user.password() : change.password();
-        put(user(user.name(), password, state.revision() + 1, user.roles()));
+        put(new User(user.name(), password, state.revision() + 1, user.roles()));
         return null;
     }
 
@@ -169,7 +169,7 @@ final class AuthTable {
         if (!user.roles().contains(role)) {
             TreeSet<String> roles = new TreeSet<>(user.roles());
             roles.add(role);
-            put(user(name, user.password(), user.credential(), roles));
+            put(new User(name, user.password(), user.credential(), roles));
         }
         return null;
     }
@@ -187,7 +187,7 @@ final class AuthTable {
         }
         TreeSet<String> roles = new TreeSet<>(user.roles());
         roles.remove(role);
-        put(user(name, user.password(), user.credential(), roles));
+        put(new User(name, user.password(), user.credential(), roles));
         return null;
     }
 
@@ -219,7 +219,7 @@ final class AuthTable {
             if (user.roles().contains(name)) {
                 TreeSet<String> left = new TreeSet<>(user.roles());
                 left.remove(name);
-                users.put(user.name(), new User(user.name(), user.password(), user.credential(), left, roles));
+                users.put(user.name(), new User(user.name(), user.password(), user.credential(), left));
             }
         }
         change(users, roles);
@@ -266,29 +266,16 @@ final class AuthTable {
         return null;
     }
 
-    private User user(String name, byte[] password, long credential, Iterable<String> roles) {
-        TreeSet<String> names = new TreeSet<>();
-        roles.forEach(names::add);
-        return new User(name, password, credential, names, state.roles());
-    }
-
     private void put(User user) {
         TreeMap<String, User> users = new TreeMap<>(state.users());
         users.put(user.name(), user);
-        change(users, new TreeMap<>(state.roles()));
+        change(users, state.roles());
     }
 
-    /** Puts a role, and gives its users what it permits now. */
     private void put(Role role) {
         TreeMap<String, Role> roles = new TreeMap<>(state.roles());
         roles.put(role.name(), role);
-        TreeMap<String, User> users = new TreeMap<>(state.users());
-        for (User user : state.users().values()) {
-            if (user.roles().contains(role.name())) {
-                users.put(user.name(), new User(user.name(), user.password(), user.credential(), user.roles(), roles));
-            }
-        }
-        change(users, roles);
+        change(state.users(), roles);
     }
 
     private void change(SortedMap<String, User> users, SortedMap<String, Role> roles) {

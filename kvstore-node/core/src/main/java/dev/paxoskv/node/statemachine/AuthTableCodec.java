@@ -8,7 +8,6 @@ import dev.paxoskv.node.statemachine.store.BinaryReader;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -79,7 +78,7 @@ final class AuthTableCodec {
         }
         TreeMap<String, User> users = new TreeMap<>();
         for (int left = in.getCount(); left > 0; left--) {
-            User user = readUser(in, roles);
+            User user = readUser(in);
             users.put(user.name(), user);
         }
         List<byte[]> tokenKeys = new ArrayList<>();
@@ -111,7 +110,7 @@ final class AuthTableCodec {
         };
     }
 
-    private static User readUser(BinaryReader in, SortedMap<String, Role> roles) {
+    private static User readUser(BinaryReader in) {
         String name = getText(in);
         byte[] password = in.getBytes();
         long credential = in.getVarint();
@@ -119,7 +118,7 @@ final class AuthTableCodec {
         for (int left = in.getCount(); left > 0; left--) {
             granted.add(getText(in));
         }
-        return new User(name, password, credential, granted, roles);
+        return new User(name, password, credential, granted);
     }
 
     private static String getText(BinaryReader in) {

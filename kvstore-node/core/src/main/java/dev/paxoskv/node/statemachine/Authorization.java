@@ -42,6 +42,9 @@ public final class Authorization {
     private final Principal principal;
     private final LeaseTable leases;
 
+    /** Kept for callers that check many keys, one at a time. */
+    private volatile @Nullable UserRights rights;
+
     Authorization(AuthState auth, Principal principal, LeaseTable leases) {
         this.auth = auth;
         this.principal = principal;
@@ -82,7 +85,7 @@ public final class Authorization {
         return isUnrestricted() ? null : check(user -> permits(user, operation));
     }
 
-    private @Nullable ErrorCode check(Predicate<User> permission) {
+    private @Nullable ErrorCode check(Predicate<UserRights> permission) {
         if (isUnrestricted()) {
             return null;
         }
@@ -94,10 +97,19 @@ public final class Authorization {
         if (!certified && (user == null || user.credential() != principal.credential())) {
             return ErrorCode.INVALID_TOKEN;
         }
-        return user != null && permission.test(user) ? null : ErrorCode.PERMISSION_DENIED;
+        return user != null && permission.test(rightsOf(user)) ? null : ErrorCode.PERMISSION_DENIED;
     }
 
-    private void require(Predicate<User> permission) {
+    private UserRights rightsOf(User user) {
+        UserRights known = rights;
+        if (known == null) {
+            known = new UserRights(auth, user);
+            rights = known;
+        }
+        return known;
+    }
+
+    private void require(Predicate<UserRights> permission) {
         ErrorCode rejection = check(permission);
         if (rejection != null) {
             throw new DeniedException(rejection);
@@ -120,7 +132,7 @@ public final class Authorization {
 
     /** Requires an administrator, for operations that change the cluster or concern all of its data. */
     public void requireAdministrator() {
-        require(User::isAdministrator);
+        require(UserRights::isAdministrator);
     }
 
     /** Why the keys in {@code [from, to)} must not be read; null if they may. {@code to} is null for no end. */
@@ -137,7 +149,7 @@ public final class Authorization {
     public List<KeyRange> readable(KeyRange keys) {
         requireLogin();
         User user = isUnrestricted() ? null : auth.user(principal.user());
-        return user == null ? List.of(keys) : user.readable(keys);
+        return user == null ? List.of(keys) : rightsOf(user).readable(keys);
     }
 
     /** Whether the keys that are attached to a lease may be read. */
@@ -147,7 +159,7 @@ public final class Authorization {
 
     /** Whether everything is permitted. */
     public boolean isAdministrator() {
-        return check(User::isAdministrator) == null;
+        return check(UserRights::isAdministrator) == null;
     }
 
     /** Requires the right to read the keys that are attached to leases. */
@@ -164,16 +176,16 @@ public final class Authorization {
         return check(user -> sees(user, name)) == null;
     }
 
-    private static boolean sees(User user, String name) {
-        return user.isAdministrator() || user.name().equals(name);
+    private static boolean sees(UserRights user, String name) {
+        return user.isAdministrator() || user.isUser(name);
     }
 
     /** Users may see the roles that they have. */
     public void requireSightOfRole(String name) {
-        require(user -> user.isAdministrator() || user.roles().contains(name));
+        require(user -> user.isAdministrator() || user.hasRole(name));
     }
 
-    private boolean permits(User user, Operation operation) {
+    private boolean permits(UserRights user, Operation operation) {
         return switch (operation) {
             case Put put ->
                 user.writes(single(put.key()))
@@ -201,12 +213,12 @@ public final class Authorization {
     }
 
     /** Both branches: which one runs must not tell what a key holds. */
-    private boolean permitsAll(User user, List<TxnOperation> branch) {
+    private boolean permitsAll(UserRights user, List<TxnOperation> branch) {
         return branch.stream().allMatch(operation -> permits(user, operation));
     }
 
     /** A lease decides about the life of its keys. One that does not exist is for the operation to reject. */
-    private boolean writesKeysOf(User user, long id) {
+    private boolean writesKeysOf(UserRights user, long id) {
         Lease lease = leases.find(id);
         return lease == null || user.writesKeysOf(lease);
     }

@@ -40,7 +40,7 @@ public final class ImportedState {
     }
 
     /**
-     * Adds a role. Permissions that name no key are left out.
+     * Adds a role. Permissions that grant nothing in etcd are left out.
      *
      * @throws IllegalArgumentException if there are too many roles, or if the role has too many permissions
      */
@@ -53,14 +53,14 @@ public final class ImportedState {
     }
 
     /**
-     * Adds a user. Add the roles first.
+     * Adds a user.
      *
      * @param password the hash of the password; empty if the user cannot log in with one
      * @throws IllegalArgumentException if there are too many
      */
     public void addUser(String name, byte[] password, Collection<String> granted) {
         requireRoom("users", users.size(), AuthTable.MAX_USERS);
-        users.put(name, new User(name, password, AuthState.INITIAL.revision(), granted, roles));
+        users.put(name, new User(name, password, AuthState.INITIAL.revision(), granted));
     }
 
     private static void requireRoom(String what, int count, int limit) {

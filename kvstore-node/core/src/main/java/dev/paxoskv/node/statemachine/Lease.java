@@ -2,7 +2,6 @@ package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.statemachine.store.BinaryReader;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
-import dev.paxoskv.node.statemachine.store.KeyRanges;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -95,7 +94,7 @@ public record Lease(long id, long ttl, long renewal, long deadline, LeaseRows ro
     }
 
     /** Whether a set contains all keys that are attached to it. */
-    boolean hasKeysOnlyIn(KeyRanges set) {
+    boolean hasKeysOnlyIn(GrantedKeys set) {
         return set.containsAll(from -> rows.keys(id, from).findFirst());
     }
 }

@@ -144,6 +144,11 @@ public final class ReadView {
         return auth;
     }
 
+    /** The memory for the users, roles, quotas and classes. */
+    public MetadataSize metadataSize() {
+        return new MetadataSize(auth, quotas.all(), classes.all());
+    }
+
     /** All quotas, by prefix. Unlike the rest of the view, they show everything that was applied by now. */
     public Collection<Quota> quotas() {
         authorization().requireAdministrator();

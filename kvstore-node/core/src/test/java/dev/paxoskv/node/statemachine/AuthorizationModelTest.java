@@ -53,26 +53,49 @@ class AuthorizationModelTest {
         assertThat(permitted).isBetween(SEEDS * ROUNDS / 20, SEEDS * ROUNDS * 19 / 20);
     }
 
-    /** The keys of a lease are checked together. */
+    /** Many questions to one object make it merge its roles, so this checks the answers before and after that. */
     @Test
-    void rangesContainKeysIfTheyContainEachOne() {
+    void rolesGrantTogetherWhatAnyOfThemGrants() {
         Random random = new Random(1);
+        List<byte[]> everyKey = LETTERS.chars()
+                .mapToObj(letter -> bytes(Character.toString(letter)))
+                .flatMap(key -> Stream.of(key, Keys.successor(key)))
+                .toList();
         int contained = 0;
-        for (int round = 0; round < SEEDS * ROUNDS; round++) {
-            KeyRanges ranges = new KeyRanges(Stream.generate(() -> KeyRange.of(key(random), end(random)))
-                    .limit(random.nextInt(1, 4))
-                    .filter(range -> !range.isEmpty())
-                    .toList());
-            NavigableSet<byte[]> keys = new TreeSet<>(Keys.ORDER);
-            for (int left = random.nextInt(4); left > 0; left--) {
-                keys.add(key(random));
+        for (int round = 0; round < ROUNDS; round++) {
+            List<List<KeyRange>> ofRoles = Stream.generate(() -> ranges(random))
+                    .limit(random.nextInt(5))
+                    .toList();
+            List<KeyRange> all = ofRoles.stream().flatMap(List::stream).toList();
+            GrantedKeys granted = new GrantedKeys(
+                    ofRoles.stream().map(role -> new KeyRanges(role.stream())).toList());
+            for (int question = 0; question < SEEDS; question++) {
+                byte[] from = key(random);
+                KeyRange range = KeyRange.of(from, endAfter(from, random));
+                NavigableSet<byte[]> keys = new TreeSet<>(Keys.ORDER);
+                everyKey.stream().filter(key -> isInAny(List.of(range), key)).forEach(keys::add);
+                boolean expected = keys.stream().allMatch(key -> isInAny(all, key));
+
+                assertThat(granted.contains(range)).isEqualTo(expected);
+                assertThat(granted.containsAll(first -> Optional.ofNullable(keys.ceiling(first))))
+                        .isEqualTo(expected);
+                List<KeyRange> parts = granted.within(range);
+                assertThat(everyKey).allMatch(key -> isInAny(parts, key) == (keys.contains(key) && isInAny(all, key)));
+                contained += expected ? 1 : 0;
             }
-            boolean all = keys.stream().allMatch(key -> ranges.contains(new KeyRange(key, Keys.successor(key))));
-            assertThat(ranges.containsAll(first -> Optional.ofNullable(keys.ceiling(first))))
-                    .isEqualTo(all);
-            contained += all ? 1 : 0;
         }
         assertThat(contained).isBetween(SEEDS * ROUNDS / 20, SEEDS * ROUNDS * 19 / 20);
+    }
+
+    private static List<KeyRange> ranges(Random random) {
+        return Stream.generate(() -> KeyRange.of(key(random), end(random)))
+                .limit(random.nextInt(4))
+                .filter(range -> !range.isEmpty())
+                .toList();
+    }
+
+    private static boolean isInAny(List<KeyRange> ranges, byte[] key) {
+        return ranges.stream().anyMatch(range -> Keys.compare(range.from(), key) <= 0 && Keys.isBefore(key, range.to()));
     }
 
     private int run(int seed) {

@@ -105,6 +105,37 @@ class CopiedUsersTest {
         assertThat(auth().users()).isEmpty();
     }
 
+    /** An empty key sorts last in etcd, so its range has no keys. */
+    @Test
+    void anImportDropsAPermissionWithAnEmptyKeyButACommandOfTheLogKeepsIt() {
+        Permission ignored = new Permission(Permission.Access.READ, new byte[0], new byte[1]);
+        Permission single = new Permission(Permission.Access.READ, new byte[0], new byte[0]);
+        ImportedState etcd = new ImportedState();
+        etcd.addRole("reader", List.of(ignored, single, ALL));
+        assertThat(etcd.authState().roles()).containsValue(new Role("reader", List.of(ALL)));
+
+        ReplaceUsers logged = users(2, true, Map.of("app", ""));
+        passes(new ReplaceUsers(
+                SOURCE, logged.version(), new TreeMap<>(Map.of("reader", List.of(ignored))), logged.users()));
+        assertThat(auth().roles()).containsValue(new Role("reader", List.of(ignored)));
+        assertThat(copy.apply(readAs("app"))).isInstanceOf(Reply.RangeReply.class);
+    }
+
+    @Test
+    void aChangeOfASharedRoleCopiesNoUser() {
+        passes(users(2, true, Map.of("app", "")));
+        AuthTable table = new AuthTable();
+        table.restore(auth());
+        Principal app = Principal.ofCertificate("app");
+
+        assertThat(table.execute(new Operation.RevokePermission("reader", ALL.key(), ALL.rangeEnd())))
+                .isNull();
+
+        assertThat(table.state().user("app")).isSameAs(auth().user("app"));
+        assertThat(Authorization.of(auth(), app).check(READ)).isNull();
+        assertThat(Authorization.of(table.state(), app).check(READ)).isEqualTo(ErrorCode.PERMISSION_DENIED);
+    }
+
     @Test
     void keepsTheLimitOfUsers() {
         Map<String, String> readers = new TreeMap<>();

@@ -128,7 +128,11 @@ public enum ErrorCode {
     /** The cluster is below {@link Limits#LARGE_REQUESTS_LEVEL}. Never the result of a command in the log. */
     LARGE_REQUESTS_UNAVAILABLE(
             Status.FAILED_PRECONDITION,
-            "the first large request needs all members: start or upgrade the other members");
+            "the first large request needs all members: start or upgrade the other members"),
+    /** Never the result of a command in the log. */
+    METADATA_TOO_LARGE(
+            Status.RESOURCE_EXHAUSTED,
+            "users, roles, quotas and classes have filled their memory: remove some, or raise the heap of all members");
 
     /** The class of an error; the names are those of gRPC's status codes. */
     public enum Status {

@@ -49,10 +49,4 @@ public record KeyRange(byte[] from, byte @Nullable [] to) {
     public KeyRange union(KeyRange next) {
         return new KeyRange(from, next.to != null && Keys.isBefore(next.to, to) ? to : next.to);
     }
-
-    /** Whether this range contains the first key of another one, and all others. */
-    boolean contains(KeyRange other) {
-        boolean begins = Keys.compare(from, other.from) <= 0 && Keys.isBefore(other.from, to);
-        return begins && (to == null || (other.to != null && Keys.compare(other.to, to) <= 0));
-    }
 }

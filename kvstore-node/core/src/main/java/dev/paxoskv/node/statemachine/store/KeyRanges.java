@@ -1,59 +1,59 @@
 package dev.paxoskv.node.statemachine.store;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A set of keys, as ranges. Ranges that touch are merged, so a range that several of them cover together is contained. Immutable. */
+/** A set of keys, as ranges in order. Ranges that touch are merged. Immutable. */
 public final class KeyRanges {
-    private final NavigableMap<byte[], KeyRange> byStart = new TreeMap<>(Keys.ORDER);
+    private static final Comparator<KeyRange> BY_START = Comparator.comparing(KeyRange::from, Keys.ORDER);
+
+    private final List<KeyRange> ranges;
 
     /** The union of ranges that are not empty. */
-    public KeyRanges(List<KeyRange> ranges) {
-        KeyRange last = null;
-        for (KeyRange next : ranges.stream()
-                .sorted(Comparator.comparing(KeyRange::from, Keys.ORDER))
-                .toList()) {
-            last = last != null && last.touches(next) ? last.union(next) : next;
-            byStart.put(last.from(), last);
-        }
+    public KeyRanges(Stream<KeyRange> parts) {
+        List<KeyRange> merged = new ArrayList<>();
+        parts.sorted(BY_START).forEachOrdered(next -> {
+            boolean touches = !merged.isEmpty() && merged.getLast().touches(next);
+            merged.add(touches ? merged.removeLast().union(next) : next);
+        });
+        ranges = List.copyOf(merged);
     }
 
-    /** Whether all keys of a range are in the set. An empty range counts as its first key. */
-    public boolean contains(KeyRange range) {
-        Map.Entry<byte[], KeyRange> candidate = byStart.floorEntry(range.from());
-        return candidate != null && candidate.getValue().contains(range);
+    public static KeyRanges union(Collection<KeyRanges> sets) {
+        return new KeyRanges(sets.stream().flatMap(set -> set.ranges.stream()));
     }
 
-    /**
-     * Whether all of some keys are in the set. Looks up one key for each range, however many keys there are.
-     *
-     * @param ceiling returns the first of them that is not before a key
-     */
-    public boolean containsAll(Function<byte[], Optional<byte[]>> ceiling) {
-        byte[] next = ceiling.apply(new byte[0]).orElse(null);
-        while (next != null) {
-            Map.Entry<byte[], KeyRange> candidate = byStart.floorEntry(next);
-            if (candidate == null || !Keys.isBefore(next, candidate.getValue().to())) {
-                return false;
-            }
-            byte[] end = candidate.getValue().to();
-            next = end == null ? null : ceiling.apply(end).orElse(null);
-        }
-        return true;
+    /** The number of ranges. */
+    public int size() {
+        return ranges.size();
+    }
+
+    /** The range that contains a key; null if the key is not in the set. */
+    public @Nullable KeyRange around(byte[] key) {
+        int floor = floor(key);
+        return floor >= 0 && Keys.isBefore(key, ranges.get(floor).to()) ? ranges.get(floor) : null;
     }
 
     /** The parts of a range that are in the set, in order. */
-    public List<KeyRange> within(KeyRange range) {
-        byte[] floor = byStart.floorKey(range.from());
-        return byStart.tailMap(floor == null ? range.from() : floor, true).values().stream()
+    public Stream<KeyRange> within(KeyRange range) {
+        return ranges.subList(Math.max(0, floor(range.from())), ranges.size()).stream()
                 .takeWhile(each -> Keys.isBefore(each.from(), range.to()))
                 .map(range::intersection)
-                .filter(part -> !part.isEmpty())
-                .toList();
+                .filter(part -> !part.isEmpty());
+    }
+
+    /** The index of the last range that does not start after a key; -1 if there is none. */
+    private int floor(byte[] key) {
+        int found = Collections.binarySearch(ranges, new KeyRange(key, null), BY_START);
+        return found >= 0 ? found : -found - 2;
+    }
+
+    public List<KeyRange> toList() {
+        return ranges;
     }
 }

@@ -234,7 +234,8 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case ROLE_NOT_GRANTED -> none(404, name, "the user does not have this role");
             case PERMISSION_NOT_GRANTED -> none(404, name, "the role has no permission for exactly this range");
             case PERMISSION_NOT_GIVEN -> none(400, name, "give the permission: an access and a key");
-            case TOO_MANY_USERS, TOO_MANY_ROLES, TOO_MANY_PERMISSIONS -> none(409, name, code.message());
+            case TOO_MANY_USERS, TOO_MANY_ROLES, TOO_MANY_PERMISSIONS, METADATA_TOO_LARGE ->
+                none(409, name, code.message());
             case INVALID_AUTH_MANAGEMENT ->
                 none(
                         400,
