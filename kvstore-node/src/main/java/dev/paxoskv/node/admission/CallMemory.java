@@ -1,5 +1,6 @@
 package dev.paxoskv.node.admission;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.scope.Scope;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,12 @@ public final class CallMemory {
     /** The size of the parts of a stream while memory is plentiful. */
     public static final int LARGEST_PART = 1 << 20;
 
+    /** A decoded request of up to this size is not counted: the number of calls limits its memory. */
+    public static final int SMALL_REQUEST = 4 << 10;
+
+    /** The objects of an element of a list in a request, such as an operation of a transaction, without its keys and values. */
+    public static final int ELEMENT_BYTES = 192;
+
     private static final int SMALLEST_PART = 32 << 10;
 
     final ClientConnection connection;
@@ -17,6 +24,7 @@ public final class CallMemory {
     private final Scope call;
     private final MemoryLimits memory;
     private volatile boolean hasReserved;
+    private volatile @Nullable Scope decoded;
 
     /** Ends only this call, and drops its unread bytes; null if that needs the end of the connection. */
     volatile @Nullable Runnable abort;
@@ -26,6 +34,51 @@ public final class CallMemory {
         this.call = call;
         this.memory = memory;
         answer = memory.answers().ledger().claim(connection, call);
+    }
+
+    /**
+     * Counts what the request of this call has become, until it is {@linkplain #releaseDecoded released} or the call ends. That can
+     * be far more than what has arrived, because of compression and of objects.
+     *
+     * @return false if it does not fit. The caller must drop the request at once, and reject the call
+     */
+    public boolean countDecoded(long bytes) {
+        if (bytes <= SMALL_REQUEST) {
+            return true;
+        }
+        Scope counted = keepDecoded(bytes);
+        decoded = counted;
+        return counted != null;
+    }
+
+    /** The same until the returned scope or the call ends; null if the bytes do not fit. */
+    public @Nullable Scope keepDecoded(long bytes) {
+        Scope kept = call.child();
+        if (bytes <= SMALL_REQUEST || kept.take(memory.decoded(), MemoryPlan.heapOfArray(bytes))) {
+            return kept;
+        }
+        kept.end();
+        return null;
+    }
+
+    public MemoryLimits limits() {
+        return memory;
+    }
+
+    public boolean countsDecoded() {
+        return decoded != null;
+    }
+
+    /**
+     * Ends the count of {@link #countDecoded}, because the request is garbage or another limit counts it. That takes effect when the
+     * event loop has read its sockets, because until then, the transport keeps even the requests that a queue has rejected.
+     */
+    public void releaseDecoded() {
+        Scope counted = decoded;
+        if (counted != null) {
+            decoded = null;
+            connection.later(counted::end);
+        }
     }
 
     /** Counts a decoded request until it has a result, so that the port reads no faster than the node works. */

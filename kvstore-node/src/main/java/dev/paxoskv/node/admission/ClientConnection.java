@@ -139,10 +139,15 @@ public final class ClientConnection {
 
     /** The call that the bytes of a stream answer, or else memory without a reservation. On the event loop. */
     public CallMemory callOf(int stream, MemoryLimits memory) {
+        CallMemory call = findCall(stream);
+        return call == null ? new CallMemory(this, scope, memory) : call;
+    }
+
+    /** The last call that has begun on a stream; null if there is none. On the event loop. */
+    public @Nullable CallMemory findCall(int stream) {
         Http2Intake own = intake;
         InboundStream known = own == null ? null : own.find(stream);
-        CallMemory call = known != null ? known.call : own == null ? latest : null;
-        return call == null ? new CallMemory(this, scope, memory) : call;
+        return known != null ? known.call : own == null ? latest : null;
     }
 
     /** The stream whose frame is being passed on. gRPC starts a call meanwhile, and does not tell its stream. */

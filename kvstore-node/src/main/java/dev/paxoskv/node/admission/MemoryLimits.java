@@ -1,7 +1,12 @@
 package dev.paxoskv.node.admission;
 
 import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.replica.request.Limit;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.scope.Budget;
+import dev.paxoskv.node.scope.Scope;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -10,10 +15,22 @@ import java.util.function.LongSupplier;
  * @param requests memory of the requests, from their first byte until they have their turn
  * @param arrival the time in which a request has to arrive
  * @param answers memory of the answers that clients have not read
+ * @param decoded memory of the objects that requests have become, while no queue counts them
  */
-public record MemoryLimits(Ledger requests, Duration arrival, UnreadAnswers answers) {
+public record MemoryLimits(Ledger requests, Duration arrival, UnreadAnswers answers, Budget decoded) {
     /** The time in which a request has to arrive at a node. */
     public static final Duration ARRIVAL = Duration.ofMinutes(1);
+
+    /** Beside a JSON body, its parser holds the text, a growing buffer for a string, and that string. */
+    private static final int COPIES_OF_JSON = 4;
+
+    private static final Budget DECODED_OF_PROCESS =
+            new Budget(MemoryPlan.ofProcess().decodedBytes());
+
+    /** Limits whose port shares the memory for decoded requests with the other ports. */
+    public MemoryLimits(Ledger requests, Duration arrival, UnreadAnswers answers) {
+        this(requests, arrival, answers, DECODED_OF_PROCESS);
+    }
 
     /** @param requestBytes the size of each pool, because clients send much before they can be stopped */
     public MemoryLimits(LongSupplier requestBytes, Duration arrival, UnreadAnswers answers) {
@@ -23,6 +40,26 @@ public record MemoryLimits(Ledger requests, Duration arrival, UnreadAnswers answ
     /** The limits of a node, for one port. Of the requests, the plan counts the decoded ones with its queues. */
     public static MemoryLimits ofPort() {
         return new MemoryLimits(() -> MemoryPlan.ofProcess().requestBytes() * 3 / 4, ARRIVAL, new UnreadAnswers());
+    }
+
+    /**
+     * Runs the parser of a JSON body, and counts its memory meanwhile, because each event loop can run one.
+     *
+     * @throws RequestException if that does not fit
+     */
+    public <T> T parseJson(byte[] body, Function<byte[], T> parser) {
+        if (body.length <= CallMemory.SMALL_REQUEST) {
+            return parser.apply(body);
+        }
+        Scope parsing = new Scope();
+        if (!parsing.take(decoded, Math.min(COPIES_OF_JSON * MemoryPlan.heapOfArray(body.length), decoded.limit()))) {
+            throw Limit.REQUEST_BYTES.rejection();
+        }
+        try {
+            return parser.apply(body);
+        } finally {
+            parsing.end();
+        }
     }
 
     /** The limit for an answer that is converted to JSON as a whole. */

@@ -38,6 +38,7 @@ public final class Locks {
 
     private static final int KEYS_OF_LEASE = 1000;
     private static final int VALUE_BYTES = 1024;
+    private static final int SHORT_KEY_BYTES = 1024;
 
     private final Access access;
     private final Leases leases;
@@ -72,19 +73,35 @@ public final class Locks {
      */
     public CompletableFuture<AtRevision<Claim>> acquire(RequestContext request, byte[] name, long lease, byte[] value) {
         Queues own = queues(request);
+        return join(request, own, name, lease, value).thenCompose(claim -> awaitWithoutValue(request, own, claim));
+    }
+
+    private CompletableFuture<Claim> join(RequestContext request, Queues own, byte[] name, long lease, byte[] value) {
         CompletableFuture<Long> id = lease == 0
                 ? leases.grant(request.next(), 0, DEFAULT_TTL).thenApply(Leases.Granted::id)
                 : CompletableFuture.completedFuture(lease);
-        return id.thenCompose(known -> own.join(name, known, value))
-                .thenCompose(claim -> turn(request, own, claim).handle((revision, failure) -> {
-                    // an earlier call of the lease may have won this place
-                    if (revision != null && (claim.found() != null || !request.isCanceled())) {
-                        own.grant(claim);
-                        return new AtRevision<>(revision, claim);
-                    }
-                    var _ = own.leave(claim);
-                    throw new CompletionException(failure == null ? new CancellationException() : failure);
-                }));
+        return id.thenCompose(known -> own.join(name, known, value));
+    }
+
+    /** The wait can be long, so a request whose value is garbage leaves its memory to others. */
+    private static CompletableFuture<AtRevision<Claim>> awaitWithoutValue(
+            RequestContext request, Queues own, Claim claim) {
+        if (claim.key().length <= SHORT_KEY_BYTES) {
+            request.releaseDecoded();
+        }
+        return awaitFirst(request, own, claim.withoutValue());
+    }
+
+    private static CompletableFuture<AtRevision<Claim>> awaitFirst(RequestContext request, Queues own, Claim claim) {
+        return turn(request, own, claim).handle((revision, failure) -> {
+            // an earlier call of the lease may have won this place
+            if (revision != null && (claim.found() != null || !request.isCanceled())) {
+                own.grant(claim);
+                return new AtRevision<>(revision, claim);
+            }
+            var _ = own.leave(claim);
+            throw new CompletionException(failure == null ? new CancellationException() : failure);
+        });
     }
 
     private static CompletableFuture<Long> turn(RequestContext request, Queues own, Claim claim) {
@@ -99,8 +116,9 @@ public final class Locks {
         Queues own = queues(request);
         CompletableFuture<Claim> place =
                 isKnown(Queues.key(name, lease)) ? own.poll(name, lease, value) : own.joinLazily(name, lease, value);
-        return place.thenCompose(claim -> isFirst(request, own, claim, wait)
-                .thenCompose(first -> first ? won(own, claim) : blocked(request, name, claim)));
+        return place.thenApply(Claim::withoutValue)
+                .thenCompose(claim -> isFirst(request, own, claim, wait)
+                        .thenCompose(first -> first ? won(own, claim) : blocked(request, name, claim)));
     }
 
     /** A hint from the index in memory, so that a new contender does not wait for a read. */
@@ -151,13 +169,16 @@ public final class Locks {
 
     /** Like {@link #acquire}. A lease that takes part already gets the new value; empty if it lost its place meanwhile. */
     public CompletableFuture<Optional<Claim>> campaign(RequestContext request, byte[] name, long lease, byte[] value) {
-        return acquire(request, name, lease, value).thenCompose(won -> {
-            Claim claim = won.value();
-            KeyValue found = claim.found();
-            return found == null || Arrays.equals(found.value(), value)
-                    ? CompletableFuture.completedFuture(Optional.of(claim))
-                    : proclaim(request, claim.key(), claim.createRevision(), claim.lease(), value)
-                            .thenApply(reply -> Optional.of(claim).filter(_ -> reply.succeeded()));
+        Queues own = queues(request);
+        return join(request, own, name, lease, value).thenCompose(joined -> {
+            KeyValue found = joined.found();
+            if (found == null || Arrays.equals(found.value(), value)) {
+                return awaitWithoutValue(request, own, joined).thenApply(won -> Optional.of(won.value()));
+            }
+            Claim claim = joined.withoutValue();
+            return awaitFirst(request, own, claim)
+                    .thenCompose(_ -> proclaim(request, claim.key(), claim.createRevision(), claim.lease(), value))
+                    .thenApply(reply -> Optional.of(claim).filter(_ -> reply.succeeded()));
         });
     }
 

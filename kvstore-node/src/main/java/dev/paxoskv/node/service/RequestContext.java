@@ -5,6 +5,7 @@ import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.FlowId;
 import dev.paxoskv.node.insight.Client;
 import dev.paxoskv.node.replica.ReplicatedStore;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.audit.AuditedRequest;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
@@ -297,6 +298,29 @@ public final class RequestContext {
             sentBytes = bytes;
             sentEntries = entries;
         };
+    }
+
+    /** See {@link CallMemory#countDecoded}. Throws the rejection if the bytes do not fit. */
+    public void countDecoded(long bytes) {
+        if (memory != null && !memory.countDecoded(bytes)) {
+            throw Limit.REQUEST_BYTES.rejection();
+        }
+    }
+
+    /** See {@link CallMemory#keepDecoded}. */
+    public @Nullable Scope keepDecoded(long bytes) {
+        return memory == null ? new Scope() : memory.keepDecoded(bytes);
+    }
+
+    boolean countsDecoded() {
+        return memory != null && memory.countsDecoded();
+    }
+
+    /** See {@link CallMemory#releaseDecoded}. */
+    void releaseDecoded() {
+        if (memory != null) {
+            memory.releaseDecoded();
+        }
     }
 
     /** See {@link CallMemory#holdRequest}. */

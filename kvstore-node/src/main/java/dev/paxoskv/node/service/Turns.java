@@ -157,6 +157,9 @@ public final class Turns {
 
     /** Starts a turn now or later, or rejects it. */
     void take(Turn turn) {
+        if (turn.request.countsDecoded() && turn.bytes() > 0) {
+            turn.request.releaseDecoded(); // the lane counts it
+        }
         if (!turn.isLimited() && tryStart(turn)) {
             turn.start();
             return;

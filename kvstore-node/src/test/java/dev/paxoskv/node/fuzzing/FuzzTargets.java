@@ -10,6 +10,7 @@ import dev.paxoskv.node.config.ConfigTargets;
 import dev.paxoskv.node.follow.WatchTargets;
 import dev.paxoskv.node.imports.ImportTargets;
 import dev.paxoskv.node.port.gateway.GatewayTargets;
+import dev.paxoskv.node.port.grpc.GrpcTargets;
 import dev.paxoskv.node.revert.PlanTargets;
 import dev.paxoskv.node.service.auth.AuthTargets;
 import dev.paxoskv.node.snapshot.SnapshotTargets;
@@ -38,6 +39,7 @@ final class FuzzTargets {
                         ImportTargets.all(),
                         EncryptionTargets.all(),
                         GatewayTargets.all(),
+                        GrpcTargets.all(),
                         AuthTargets.all(),
                         ConfigTargets.all(),
                         TlsTargets.all(),

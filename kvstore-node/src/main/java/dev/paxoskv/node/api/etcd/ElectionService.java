@@ -53,7 +53,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
                     return CampaignResponse.newBuilder()
                             .setHeader(headers.at(claim.revision()))
                             .setLeader(LeaderKey.newBuilder()
-                                    .setName(request.getName())
+                                    .setName(UnsafeByteOperations.unsafeWrap(name))
                                     .setKey(UnsafeByteOperations.unsafeWrap(claim.key()))
                                     .setRev(claim.createRevision())
                                     .setLease(claim.lease()))

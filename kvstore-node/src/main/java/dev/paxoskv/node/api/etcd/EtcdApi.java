@@ -38,7 +38,7 @@ public final class EtcdApi {
     public List<ServerServiceDefinition> services(NodeTls tls, int watchersOfConnection, boolean servesRest) {
         KvService keys = new KvService(calls);
         return List.of(
-                keys.definition(),
+                keys.bindService(),
                 new SessionService(calls).definition(keys),
                 new WatchService(calls, workers, watchersOfConnection).definition(),
                 new LeaseService(calls, serving).bindService(),

@@ -27,6 +27,9 @@ public final class EtcdErrors {
     /** This node does not serve, and the request had no effect. etcd's clients resume their streams after it. */
     public static final Status NOT_SERVING = Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
 
+    /** A limit of this node has rejected the request, which had no effect. */
+    public static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
+
     private EtcdErrors() {}
 
     /** An error of the store. */
@@ -118,7 +121,7 @@ public final class EtcdErrors {
     private static Status statusOf(RequestException.Kind kind) {
         return switch (kind) {
             case NO_LEADER -> Status.UNAVAILABLE.withDescription("etcdserver: no leader");
-            case OVERLOADED -> Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
+            case OVERLOADED -> TOO_MANY;
             case UNKNOWN -> Status.UNAVAILABLE.withDescription("etcdserver: request timed out");
             case NOT_SERVING -> NOT_SERVING;
         };

@@ -20,10 +20,6 @@ import dev.paxoskv.node.service.KeyValues.RangeRest;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.Parts;
 import dev.paxoskv.node.service.RequestContext;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.protobuf.ProtoUtils;
-import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -32,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** etcd's service {@code KV}. */
 final class KvService extends KVGrpc.KVImplBase {
-
-    /** Accepts as many levels of nested transactions as the limit of operations allows, in order to reject them with etcd's error. */
-    private static final int LEVELS_OF_MESSAGES = 300;
 
     private final KeyValues keyValues;
     private final Maintenance maintenance;
@@ -56,24 +49,6 @@ final class KvService extends KVGrpc.KVImplBase {
         deletes = calls.of("delete_range");
         txns = calls.of("txn");
         compactions = calls.of("compact");
-    }
-
-    /** The generated service, with its own parser for transactions. */
-    ServerServiceDefinition definition() {
-        ServerServiceDefinition.Builder definition = ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME);
-        bindService().getMethods().stream()
-                .filter(method -> !method.getMethodDescriptor().equals(KVGrpc.getTxnMethod()))
-                .forEach(definition::addMethod);
-        return definition
-                .addMethod(withDeepParser(KVGrpc.getTxnMethod()), ServerCalls.asyncUnaryCall(this::txn))
-                .build();
-    }
-
-    static MethodDescriptor<TxnRequest, TxnResponse> withDeepParser(MethodDescriptor<TxnRequest, TxnResponse> txn) {
-        return txn.toBuilder()
-                .setRequestMarshaller(
-                        ProtoUtils.marshallerWithRecursionLimit(TxnRequest.getDefaultInstance(), LEVELS_OF_MESSAGES))
-                .build();
     }
 
     @Override

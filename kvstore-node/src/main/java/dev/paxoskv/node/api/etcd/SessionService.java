@@ -25,7 +25,7 @@ final class SessionService {
                 .addMethod(SessionsGrpc.getOpenMethod(), ServerCalls.asyncUnaryCall(this::open))
                 .addMethod(SessionsGrpc.getPutMethod(), ServerCalls.asyncUnaryCall(keys::put))
                 .addMethod(SessionsGrpc.getDeleteRangeMethod(), ServerCalls.asyncUnaryCall(keys::deleteRange))
-                .addMethod(KvService.withDeepParser(SessionsGrpc.getTxnMethod()), ServerCalls.asyncUnaryCall(keys::txn))
+                .addMethod(SessionsGrpc.getTxnMethod(), ServerCalls.asyncUnaryCall(keys::txn))
                 .build();
     }
 

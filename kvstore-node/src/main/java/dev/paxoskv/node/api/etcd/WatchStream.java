@@ -9,6 +9,7 @@ import dev.paxoskv.node.api.etcd.EventLoops.EventLoop;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
+import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.Subscription;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.watch.KeyChange;
@@ -17,6 +18,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -47,6 +49,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
     private final Headers headers;
     private final EventLoop loop;
     private final Scope scope;
+    private final RequestContext context;
     private final Budget count;
     private final int mostWatchers;
     private final Rejections rejections;
@@ -67,6 +70,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
 
     /** A creation that waits for the current permissions, and the requests after it: at most {@link #REQUESTS_AT_ONCE}. */
     private final Queue<WatchRequest> waiting = new ArrayDeque<>();
+
+    /** Counts the memory of the {@link #waiting} requests. */
+    private final List<Scope> waitingMemory = new ArrayList<>(0);
 
     private long created;
     private long nextId;
@@ -94,7 +100,8 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         rejections = calls.services().rejections();
         headers = calls.headers();
         loop = calls.loops().current();
-        subscription = calls.services().watching().open(EtcdApi.request().within(scope), loop::afterReading, this);
+        context = EtcdApi.request().within(scope);
+        subscription = calls.services().watching().open(context, loop::afterReading, this);
         observer.disableAutoRequest();
         observer.setOnReadyHandler(subscription::send);
         observer.setOnCancelHandler(scope::end);
@@ -110,6 +117,21 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         waiting.add(request);
         if (waiting.size() == 1) {
             serveWaiting(0);
+        }
+        if (!waiting.isEmpty()) {
+            countWaiting(request);
+        }
+    }
+
+    private void countWaiting(WatchRequest request) {
+        long filters = (long) Integer.BYTES * request.getCreateRequest().getFiltersCount();
+        Scope counted = context.keepDecoded(request.getSerializedSize() + filters);
+        if (counted == null) {
+            waiting.clear();
+            rejections.count(Limit.REQUEST_BYTES);
+            fail(Limit.REQUEST_BYTES.rejection());
+        } else {
+            waitingMemory.add(counted);
         }
     }
 
@@ -131,6 +153,8 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
                 serve(request);
                 waiting.remove();
             }
+            waitingMemory.forEach(Scope::end);
+            waitingMemory.clear();
         } catch (RuntimeException failure) {
             fail(failure);
         }

@@ -70,12 +70,14 @@ final class Gateway {
             entry("auth/role/revoke", "etcdserverpb.Auth/RoleRevokePermission"));
 
     private final List<ServerServiceDefinition> services;
+    private final HttpLimits limits;
 
     /** Created with the first request, to keep the start of a node fast. */
     private final Map<String, ServerMethodDefinition<Object, Object>> routes = new ConcurrentHashMap<>();
 
-    Gateway(List<ServerServiceDefinition> services) {
+    Gateway(List<ServerServiceDefinition> services, HttpLimits limits) {
         this.services = services;
+        this.limits = limits;
     }
 
     @SuppressWarnings("unchecked") // the messages come from the marshallers of the method
@@ -101,7 +103,7 @@ final class Gateway {
     @Nullable GatewayCall call(String path, CallHeaders headers, GatewayAnswer answer) {
         ServerMethodDefinition<Object, Object> method = routes.computeIfAbsent(path, this::route);
         if (method != null) {
-            return new GatewayCall(method, headers, answer);
+            return new GatewayCall(method, limits, headers, answer);
         }
         if (METHODS.containsKey(path)) {
             reject(answer, Status.UNIMPLEMENTED.withDescription("unknown method " + METHODS.get(path)));

@@ -2,6 +2,11 @@ package dev.paxoskv.node.port.gateway;
 
 import com.google.protobuf.Message;
 import dev.paxoskv.node.admission.CallAttributes;
+import dev.paxoskv.node.admission.CallMemory;
+import dev.paxoskv.node.api.etcd.EtcdErrors;
+import dev.paxoskv.node.replica.request.Limit;
+import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.scope.Scope;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -10,8 +15,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.Collections;
-import java.util.Iterator;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
@@ -27,12 +32,18 @@ final class GatewayCall extends ServerCall<Object, Object> {
     private static final Logger LOG = Logger.getLogger(GatewayCall.class);
 
     private final ServerMethodDefinition<Object, Object> method;
+    private final HttpLimits limits;
     private final CallHeaders headers;
     private final GatewayAnswer answer;
     private final ResponseWriter responses;
 
     private final AtomicBoolean closed = new AtomicBoolean();
-    private Iterator<Message> requests = Collections.emptyIterator();
+    private final Queue<Message> requests = new ArrayDeque<>(1);
+    private @Nullable CallMemory memory;
+
+    /** Counts the {@link #requests} of a client that streams. */
+    private @Nullable Scope undelivered;
+
     private @Nullable Bodies later;
     private long demand;
     private boolean delivering;
@@ -40,8 +51,13 @@ final class GatewayCall extends ServerCall<Object, Object> {
     private Context.@Nullable CancellableContext deadline;
     private volatile boolean canceled;
 
-    GatewayCall(ServerMethodDefinition<Object, Object> method, CallHeaders headers, GatewayAnswer answer) {
+    GatewayCall(
+            ServerMethodDefinition<Object, Object> method,
+            HttpLimits limits,
+            CallHeaders headers,
+            GatewayAnswer answer) {
         this.method = method;
+        this.limits = limits;
         this.headers = headers;
         this.answer = answer;
         boolean streams = !method.getMethodDescriptor().getType().serverSendsOneMessage();
@@ -59,13 +75,49 @@ final class GatewayCall extends ServerCall<Object, Object> {
         later = method.getMethodDescriptor().getType().clientSendsOneMessage() ? null : more;
         answer.onChange(responses::resume, this::cancel);
         try {
-            requests = JsonRequests.parse(getMethodDescriptor(), body).iterator();
+            JsonRequests.Parsed first = parse(body);
             String timeout = headers.metadata().get(CallDeadline.HEADER);
             Context context = timeout == null ? Context.ROOT : expiringAfter(timeout);
             context.run(() -> service = method.getServerCallHandler().startCall(this, headers.metadata()));
+            memory = CallAttributes.connectionOf(this).findCall(CallAttributes.streamOf(this));
+            keep(first);
         } catch (RuntimeException e) {
             fail(e);
         }
+    }
+
+    private JsonRequests.Parsed parse(byte[] body) {
+        try {
+            return limits.memory()
+                    .parseJson(body, json -> JsonRequests.parse(getMethodDescriptor(), json, limits.elements()));
+        } catch (RequestException _) {
+            throw lackOfMemory().asRuntimeException();
+        }
+    }
+
+    private Status lackOfMemory() {
+        CallAttributes.connectionOf(this).rejected(Limit.REQUEST_BYTES);
+        return EtcdErrors.TOO_MANY;
+    }
+
+    /** Keeps messages until the service asks for them, or rejects the call if they do not fit into the memory. */
+    private void keep(JsonRequests.Parsed parsed) {
+        if (closed.get()) {
+            return;
+        }
+        if (memory == null || fits(memory, parsed.bytes())) {
+            requests.addAll(parsed.messages());
+        } else {
+            end(lackOfMemory(), Listener::onCancel);
+        }
+    }
+
+    private boolean fits(CallMemory ofCall, long bytes) {
+        if (getMethodDescriptor().getType().clientSendsOneMessage()) {
+            return ofCall.countDecoded(bytes);
+        }
+        undelivered = ofCall.keepDecoded(bytes);
+        return undelivered != null;
     }
 
     private Context expiringAfter(String timeout) {
@@ -108,23 +160,26 @@ final class GatewayCall extends ServerCall<Object, Object> {
         }
         while (demand > 0 && !closed.get() && hasRequest()) {
             demand--;
-            listener.onMessage(requests.next());
-            if (later == null && !requests.hasNext()) {
+            listener.onMessage(requests.remove());
+            if (undelivered != null && requests.isEmpty()) {
+                undelivered.end();
+            }
+            if (later == null && requests.isEmpty()) {
                 listener.onHalfClose();
             }
         }
     }
 
     private boolean hasRequest() {
-        byte[] body = (requests.hasNext() || later == null) ? null : later.next();
+        byte[] body = (!requests.isEmpty() || later == null) ? null : later.next();
         if (body != null) {
             try {
-                requests = JsonRequests.parse(getMethodDescriptor(), body).iterator();
+                keep(parse(body));
             } catch (StatusRuntimeException invalid) {
                 end(invalid.getStatus(), Listener::onCancel); // the service did not end the call itself
             }
         }
-        return requests.hasNext();
+        return !requests.isEmpty();
     }
 
     private void ready(Listener<Object> listener) {

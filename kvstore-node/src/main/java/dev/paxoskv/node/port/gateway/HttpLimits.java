@@ -2,6 +2,7 @@ package dev.paxoskv.node.port.gateway;
 
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.PortBudgets;
+import dev.paxoskv.node.api.etcd.ElementLimits;
 
 /**
  * The limits for the HTTP requests of a port.
@@ -9,7 +10,7 @@ import dev.paxoskv.node.admission.PortBudgets;
  * @param streams the concurrent requests and gRPC calls of a connection with HTTP/2
  * @param bodyBytes the size of a request
  */
-public record HttpLimits(PortBudgets budgets, int streams, int bodyBytes) {
+public record HttpLimits(PortBudgets budgets, int streams, int bodyBytes, ElementLimits elements) {
     MemoryLimits memory() {
         return budgets.memory();
     }

@@ -63,7 +63,7 @@ public final class HttpPort {
             Probes probes,
             HttpLimits limits) {
         this.limits = limits;
-        Gateway gateway = services.isEmpty() ? null : new Gateway(services);
+        Gateway gateway = services.isEmpty() ? null : new Gateway(services, limits);
         requests = new HttpRequests(guard, gateway, rest, probes, limits);
     }
 

@@ -8,6 +8,8 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.paxoskv.node.api.etcd.ElementLimits;
 import dev.paxoskv.node.input.JsonText;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -46,9 +48,14 @@ final class JsonRequests {
 
     private final JsonReader json;
     private final UnquotedValues unquoted;
+    private final ElementLimits.Count elements;
     private int depth;
 
-    private JsonRequests(String text) {
+    /** The messages of a body, and the approximate heap that they use. */
+    record Parsed(List<Message> messages, long bytes) {}
+
+    private JsonRequests(String text, ElementLimits.Count elements) {
+        this.elements = elements;
         json = new JsonReader(new StringReader(text));
         json.setStrictness(Strictness.LENIENT);
         unquoted = new UnquotedValues(text);
@@ -57,18 +64,21 @@ final class JsonRequests {
     /**
      * Returns the messages in a body: one, or several if the client of the method streams.
      *
-     * @throws StatusRuntimeException if any of them is invalid
+     * @throws StatusRuntimeException if any of them is invalid, or as soon as they have too many elements
      */
-    static List<Message> parse(MethodDescriptor<?, ?> method, byte[] body) {
+    static Parsed parse(MethodDescriptor<?, ?> method, byte[] body, ElementLimits limits) {
         Message empty = (Message)
                 Objects.requireNonNull(((PrototypeMarshaller<?>) method.getRequestMarshaller()).getMessagePrototype());
         try {
             String text = JsonText.decode(body);
             if (text.isBlank()) {
-                return List.of(empty);
+                return new Parsed(List.of(empty), 0);
             }
-            JsonRequests parser = new JsonRequests(text);
-            return method.getType().clientSendsOneMessage() ? List.of(parser.only(empty)) : parser.stream(empty);
+            JsonRequests parser = new JsonRequests(text, limits.count(empty));
+            List<Message> messages =
+                    method.getType().clientSendsOneMessage() ? List.of(parser.only(empty)) : parser.stream(empty);
+            long content = messages.stream().mapToLong(Message::getSerializedSize).sum();
+            return new Parsed(messages, content + parser.elements.bytes());
         } catch (JsonText.InvalidException noText) {
             throw invalid(String.valueOf(noText.getMessage()));
         } catch (IOException malformed) {
@@ -100,6 +110,7 @@ final class JsonRequests {
             if (requests.size() == MAX_MESSAGES) {
                 throw invalid("the body has more than " + MAX_MESSAGES + " messages; send several requests");
             }
+            elements.add(1);
             requests.add(message(empty.newBuilderForType(), "each message"));
         }
         return requests;
@@ -167,6 +178,7 @@ final class JsonRequests {
         List<Object> values = new ArrayList<>();
         json.beginArray();
         while (json.hasNext()) {
+            elements.add(1);
             Object value = value(parent, field);
             if (value != null) {
                 values.add(value);
@@ -231,7 +243,7 @@ final class JsonRequests {
         Base64.Decoder decoder =
                 text.contains("-") || text.contains("_") ? Base64.getUrlDecoder() : Base64.getDecoder();
         try {
-            return ByteString.copyFrom(decoder.decode(text));
+            return UnsafeByteOperations.unsafeWrap(decoder.decode(text));
         } catch (IllegalArgumentException _) {
             throw invalid(field, "is not valid base64");
         }

@@ -6,6 +6,7 @@ import dev.paxoskv.node.admission.CallAttributes;
 import dev.paxoskv.node.admission.CallKind;
 import dev.paxoskv.node.admission.ClientConnection;
 import dev.paxoskv.node.admission.PortBudgets;
+import dev.paxoskv.node.api.etcd.EtcdErrors;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.tls.NodeTls;
 import io.grpc.Grpc;
@@ -87,7 +88,7 @@ public final class CallLimits extends ServerStreamTracer.Factory implements Serv
     /** Returns the rejection; null if the call may start. */
     private @Nullable Status admit(ClientConnection connection, Scope call, CallKind kind) {
         if (kind == CallKind.SHORT) {
-            return budgets.admit(connection, call, kind) ? null : LimitedCall.TOO_MANY;
+            return budgets.admit(connection, call, kind) ? null : EtcdErrors.TOO_MANY;
         }
         String lapse = connection.credentials().certificateLapse();
         if (lapse != null) {

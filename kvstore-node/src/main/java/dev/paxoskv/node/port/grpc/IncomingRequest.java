@@ -3,7 +3,9 @@ package dev.paxoskv.node.port.grpc;
 import dev.paxoskv.node.admission.Http2Intake;
 import dev.paxoskv.node.admission.Ledger;
 import dev.paxoskv.node.admission.MemoryLimits;
+import dev.paxoskv.node.api.etcd.EtcdErrors;
 import dev.paxoskv.node.api.etcd.PiecewiseMessage;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.scope.Scope;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -80,6 +82,19 @@ final class IncomingRequest extends ServerStreamTracer {
         };
     }
 
+    /**
+     * Counts the heap of a parsed request, or rejects the call. The messages of a stream need no count, because its service gets
+     * each of them at once.
+     */
+    boolean admits(long bytes) {
+        LimitedCall<?, ?> its = call;
+        if (its != null && isOnlyRequest && !its.memory().countDecoded(bytes)) {
+            its.connection().rejected(Limit.REQUEST_BYTES);
+            reject(EtcdErrors.TOO_MANY);
+        }
+        return call != null;
+    }
+
     /** A compressed message has grown. It counts only if the end of its stream has not come with it. */
     private void countDecoded(long size) {
         LimitedCall<?, ?> its = call;
@@ -105,7 +120,7 @@ final class IncomingRequest extends ServerStreamTracer {
                     .charge(its.scope());
         }
         if (!its.connection().countArrived(charge, arrived)) {
-            reject(its, LimitedCall.TOO_MANY);
+            reject(EtcdErrors.TOO_MANY);
         } else if (deadline == null) {
             startDeadline(its);
         }
@@ -113,7 +128,7 @@ final class IncomingRequest extends ServerStreamTracer {
 
     private void startDeadline(LimitedCall<?, ?> its) {
         deadline = its.scope().child();
-        its.connection().arrivals().limit(deadline, limits.arrival(), () -> reject(its, tooSlow()));
+        its.connection().arrivals().limit(deadline, limits.arrival(), () -> reject(tooSlow()));
     }
 
     private Status tooSlow() {
@@ -121,8 +136,10 @@ final class IncomingRequest extends ServerStreamTracer {
                 + limits.arrival().toSeconds() + " seconds");
     }
 
-    private void reject(LimitedCall<?, ?> its, Status why) {
-        its.reject(why);
+    void reject(Status why) {
+        if (call != null) {
+            call.reject(why);
+        }
         call = null;
         release();
     }

@@ -8,6 +8,7 @@ import dev.paxoskv.node.admission.Http2Intake;
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.api.etcd.EtcdApi;
+import dev.paxoskv.node.api.etcd.EtcdErrors;
 import dev.paxoskv.node.api.etcd.ExecutedWrite;
 import dev.paxoskv.node.api.etcd.PiecewiseMessage;
 import dev.paxoskv.node.scope.Scope;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * be rejected at any time: the service then gets no more requests, and its answers are dropped.
  */
 final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-    static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
-
     /** Clients of etcd resume a watch after this status, but not after the other one. */
     private static final Status INTERRUPTED =
             Status.UNAVAILABLE.withDescription("too many answers wait for their clients; resume the stream");
@@ -85,6 +84,10 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     Scope scope() {
         return scope;
+    }
+
+    CallMemory memory() {
+        return memory;
     }
 
     ClientConnection connection() {
@@ -165,7 +168,7 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         } else if (ExecutedWrite.isAnswered()) {
             interrupt(UNKNOWN_OUTCOME);
         } else {
-            interrupt(oneAnswer ? TOO_MANY : INTERRUPTED);
+            interrupt(oneAnswer ? EtcdErrors.TOO_MANY : INTERRUPTED);
         }
     }
 

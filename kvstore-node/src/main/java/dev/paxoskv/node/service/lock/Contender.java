@@ -85,6 +85,7 @@ final class Contender {
         return Range.of(claim.prefix(), Keys.prefixEnd(claim.prefix()))
                 .withBounds(new Bounds(0, 0, 0, claim.createRevision() - 1))
                 .withSort(SortOrder.DESCEND, SortTarget.CREATE_REVISION)
+                .withKeysOnly()
                 .withLimit(1);
     }
 

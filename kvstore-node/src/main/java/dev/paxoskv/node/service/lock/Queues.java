@@ -114,7 +114,7 @@ public final class Queues {
 
     private static Txn joining(byte[] name, long lease, byte[] value) {
         byte[] key = key(name, lease);
-        Range owner = oldest(prefix(name));
+        Range owner = oldest(prefix(name)).withKeysOnly(); // the values of all contenders would count for the reply
         return new Txn(
                 List.of(Compare.number(key, Compare.Target.CREATE_REVISION, Compare.Result.EQUAL, 0)),
                 List.of(new Put(key, value, lease, false, false, false), owner),

@@ -15,9 +15,11 @@ import dev.paxoskv.node.network.RawHttp2;
 import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.scope.Budget;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Operation;
 import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
@@ -38,6 +40,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -69,6 +72,7 @@ class ClientLimitsTest {
 
     private final AtomicLong requestBytes = new AtomicLong(REQUEST_BYTES);
     private final Ledger requests = new Ledger(requestBytes::get, requestBytes::get, () -> 0);
+    private final Budget decoded = new Budget(8 << 20);
     private final AtomicLong clock = new AtomicLong();
     private final UnreadAnswers unread = new UnreadAnswers(() -> ANSWER_BYTES, clock::get);
     private LocalEtcd etcd;
@@ -88,7 +92,7 @@ class ClientLimitsTest {
                 WATCHERS,
                 2 * CALLS,
                 Duration.ofMinutes(5),
-                new MemoryLimits(requests, arrival, unread)));
+                new MemoryLimits(requests, arrival, unread, decoded)));
         client = new EtcdConnection(etcd.port);
     }
 
@@ -378,6 +382,30 @@ class ClientLimitsTest {
             assertThat(requests.used()).isBetween(60_000L, requests.capacity());
         }
         awaitAllReleased();
+    }
+
+    @Test
+    void aRequestCountsAsTheObjectsThatItBecomes() throws IOException {
+        TxnRequest small = TxnRequest.newBuilder()
+                .addAllCompare(Collections.nCopies(
+                        128,
+                        Compare.newBuilder().setKey(ByteString.copyFromUtf8("a")).build()))
+                .build();
+        String json = "{\"compare\":[" + "{\"key\":\"YQ==\"},".repeat(127) + "{\"key\":\"YQ==\"}]}";
+        String gateway = "POST /v3/kv/txn HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + json.length()
+                + "\r\n\r\n" + json;
+        Scope others = new Scope();
+        assertThat(others.take(decoded, decoded.limit() - 10_000)).isTrue();
+
+        assertThat(client.answer(small)).isEqualTo("RESOURCE_EXHAUSTED: etcdserver: too many requests");
+        assertThat(exchange(gateway)).startsWith("HTTP/1.1 429 ");
+        assertThat(etcd.turns.rejections().total(Limit.REQUEST_BYTES)).isEqualTo(2);
+        put("fits", ByteString.copyFrom(new byte[9000]));
+
+        others.end();
+        assertThat(client.answer(small)).contains("succeeded: true");
+        assertThat(exchange(gateway)).startsWith("HTTP/1.1 200 ");
+        Await.until("nothing is counted", Duration.ofMinutes(1), () -> decoded.used() == 0);
     }
 
     @Test

@@ -23,6 +23,6 @@ public final class GatewayTargets {
                 "JSON gateway",
                 List.of(TXN.getBytes(UTF_8)),
                 Set.of(StatusRuntimeException.class),
-                body -> JsonRequests.parse(KVGrpc.getTxnMethod(), body)));
+                body -> JsonRequests.parse(KVGrpc.getTxnMethod(), body, TestPorts.ELEMENTS)));
     }
 }

@@ -18,7 +18,9 @@ class JsonRequestsTest {
                 .filter(each -> name.equals(each.getBareMethodName()))
                 .findFirst()
                 .orElseThrow();
-        return JsonRequests.parse(method, body.getBytes(UTF_8)).getFirst();
+        return JsonRequests.parse(method, body.getBytes(UTF_8), TestPorts.ELEMENTS)
+                .messages()
+                .getFirst();
     }
 
     @Test
@@ -26,8 +28,8 @@ class JsonRequestsTest {
         RandomMessages messages = new RandomMessages();
         for (MethodDescriptor<?, ?> method : RandomMessages.METHODS) {
             for (Message message : messages.of(method.getRequestMarshaller())) {
-                assertThat(JsonRequests.parse(
-                                method, JsonFormat.printer().print(message).getBytes(UTF_8)))
+                byte[] body = JsonFormat.printer().print(message).getBytes(UTF_8);
+                assertThat(JsonRequests.parse(method, body, TestPorts.ELEMENTS).messages())
                         .containsExactly(message);
             }
         }
@@ -91,6 +93,19 @@ class JsonRequestsTest {
             """)
     void rejectsWhatItWouldHaveToGuess(String method, String body, String error) {
         assertThatThrownBy(() -> parse(method, body)).hasMessageContainingAll("INVALID_ARGUMENT", error);
+    }
+
+    /** The bodies above the limit are incomplete, so only a parser that stops in time names the limit. */
+    @Test
+    void stopsAtTheLimitForTheElementsOfAllLists() {
+        String nested = "{\"success\":[{\"request_txn\":{\"compare\":[" + "{},".repeat(8190) + "{}]}}";
+        assertThat(parse("Txn", nested + "]}").getSerializedSize()).isGreaterThan(2 * 8191);
+        assertThatThrownBy(() -> parse("Txn", nested + ",{"))
+                .hasMessage("INVALID_ARGUMENT: etcdserver: too many operations in txn request");
+
+        String stream = "{\"create_request\":{\"filters\":[0]}}".repeat(500);
+        assertThat(parse("Watch", stream).getSerializedSize()).isPositive();
+        assertThatThrownBy(() -> parse("Watch", stream + "{")).hasMessageContaining("more than 1000 elements");
     }
 
     @Test

@@ -3,8 +3,10 @@ package dev.paxoskv.node.port.gateway;
 import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.PortBudgets;
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.api.etcd.ElementLimits;
 import dev.paxoskv.node.port.sites.KnownHosts;
 import dev.paxoskv.node.service.audit.AuditLog;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the HTTP side of a port for tests that build their own gRPC server. */
 public final class TestPorts {
+    static final ElementLimits ELEMENTS = ElementLimits.of(RequestSize.DEFAULT, 1000);
+
     private TestPorts() {}
 
     public static HttpPort of(List<ServerServiceDefinition> services, @Nullable RestRelay rest) {
@@ -26,6 +30,6 @@ public final class TestPorts {
                         _ -> CompletableFuture.completedFuture(true),
                         Optional::empty,
                         Runnable::run),
-                new HttpLimits(new PortBudgets(10, 100, 10, MemoryLimits.ofPort()), 10, 1 << 20));
+                new HttpLimits(new PortBudgets(10, 100, 10, MemoryLimits.ofPort()), 10, 1 << 20, ELEMENTS));
     }
 }

@@ -2,6 +2,8 @@ package dev.paxoskv.node.api.rest.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.admission.CallMemory;
+import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -23,6 +25,8 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
@@ -46,6 +50,8 @@ public class ResourceFilters {
     private static final Pattern LOSES_A_NAME =
             Pattern.compile("/api/v1/auth/(users/[^/]+/roles/(\\.|%2[eE]){2}|roles/(\\.|%2[eE])?/permissions)/?");
 
+    private static final String BODY = ResourceFilters.class.getName() + ".body";
+
     private static final List<String> PROBES = List.of("/health", "/livez", "/readyz");
 
     private final Exchanges exchanges;
@@ -65,20 +71,47 @@ public class ResourceFilters {
         Exchange exchange = exchanges.of(routing);
         String path = RequestTarget.pathOf(routing.request().uri());
         boolean txn = path.equals(TRANSACTIONS);
+        boolean large = txn || path.equals(DECODE);
         if (txn) {
             routing.request().headers().remove(HttpHeaderNames.ACCEPT);
         }
         return Uni.createFrom()
                 .emitter(resource -> exchange.readBody(
-                        txn || path.equals(DECODE) ? exchanges.maxTransactionBytes() : MAX_BODY_BYTES,
+                        large ? exchanges.maxTransactionBytes() : MAX_BODY_BYTES,
                         body -> {
-                            request.setEntityStream(new ByteArrayInputStream(inUnicode(body, routing.request())));
-                            resource.complete(null);
+                            if (passOn(inUnicode(body, routing.request()), large, request, exchange)) {
+                                resource.complete(null);
+                            } else {
+                                resource.fail(Limit.REQUEST_BYTES.rejection());
+                            }
                         },
                         problem -> {
                             exchange.measuredBy(exchanges.recorder(txn ? "txn" : "other"));
                             resource.fail(new ProblemException(problem));
                         }));
+    }
+
+    /** Returns false if the body has no room. Quarkus REST keeps it until the response, so it counts until then. */
+    private static boolean passOn(byte[] body, boolean large, ContainerRequestContext request, Exchange exchange) {
+        byte[] entity = large ? new byte[0] : body;
+        exchange.routing().put(BODY, body); // also for other spellings of their paths
+        request.setEntityStream(new ByteArrayInputStream(entity));
+        return entity.length <= CallMemory.SMALL_REQUEST || exchange.memory().keepDecoded(entity.length) != null;
+    }
+
+    /**
+     * Parses the body of {@link #TRANSACTIONS} or {@link #DECODE}, and counts the memory of the result. Quarkus REST would keep a
+     * parameter and a copy of it until the response, however small that result is.
+     *
+     * @param elements returns the number of elements in the lists of the result
+     */
+    public static <T> T parseBody(RoutingContext routing, Function<byte[], T> parser, ToIntFunction<T> elements) {
+        Exchange exchange = Exchange.of(routing);
+        byte[] body = routing.remove(BODY);
+        int length = body.length; // so that the body is garbage while its text is parsed
+        T parsed = exchange.memory().limits().parseJson(body, parser);
+        exchange.context().countDecoded(length + (long) CallMemory.ELEMENT_BYTES * elements.applyAsInt(parsed));
+        return parsed;
     }
 
     /** HAProxy checks with OPTIONS by default, which Quarkus would answer with 200 in any state. */

@@ -52,9 +52,12 @@ public class DecodeResource {
     @POST
     @Produces(MediaType.APPLICATION_JSON)
     @Measured("decode")
-    public CompletionStage<Decoded> decode(RoutingContext http, byte[] body) {
+    public CompletionStage<Decoded> decode(RoutingContext http) {
         Queries.of(http);
-        Request request = JsonBody.read(body, Request.class);
+        Request request = ResourceFilters.parseBody(
+                http,
+                body -> JsonBody.read(body, Request.class),
+                parsed -> parsed.items().size());
         List<Encoded> items = request.items();
         if (items.isEmpty() || items.size() > 2) {
             throw Problem.invalid("invalid items: expected one or two values, got " + items.size());

@@ -77,6 +77,7 @@ public record KeyRoutes(Services services) {
     /** Writes a key. */
     public void put(Exchange exchange) {
         exchange.readBody(services.largestRequest().bytes(), value -> {
+            exchange.context().countDecoded(value.length);
             RequestTarget target =
                     exchange.target().requireOnly(RequestTarget.KEY_BASE64, "lease", "ttl", OnceHeader.PARAMETER);
             OnceHeader.read(exchange, target);

@@ -33,11 +33,16 @@ public class TxnResource {
     @POST
     @Produces(MediaType.APPLICATION_JSON)
     @Measured("txn")
-    public CompletionStage<byte[]> run(RoutingContext http, byte[] body) {
+    public CompletionStage<byte[]> run(RoutingContext http) {
         Exchange exchange = Exchange.of(http);
         boolean inSession = OnceHeader.read(exchange, exchange.target().requireOnly(OnceHeader.PARAMETER));
 
-        Txn txn = TxnJson.parse(body, maxOperations);
+        Txn txn = ResourceFilters.parseBody(
+                http,
+                body -> TxnJson.parse(body, maxOperations),
+                parsed -> parsed.compare().size()
+                        + parsed.success().size()
+                        + parsed.failure().size());
         boolean isRead = txn.isReadOnly() && !inSession;
         if (isRead) {
             exchange.onlyReads();
