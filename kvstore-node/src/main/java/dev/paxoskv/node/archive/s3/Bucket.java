@@ -12,6 +12,7 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -45,15 +46,22 @@ public final class Bucket implements AutoCloseable {
     private final String name;
     private final BucketOptions options;
     private final Attempts attempts;
+    private final Map<String, String> environment;
     private final BucketCredentials credentials = new BucketCredentials();
     private volatile S3Client client;
     private volatile boolean hasWorked;
 
     Bucket(String name, BucketOptions options, Attempts attempts) {
+        this(name, options, attempts, System.getenv());
+    }
+
+    /** The variables choose the proxy. */
+    Bucket(String name, BucketOptions options, Attempts attempts, Map<String, String> environment) {
+        this.environment = environment;
         this.name = name;
         this.options = options;
         this.attempts = attempts;
-        client = client(options, options.style() != BucketOptions.Style.VIRTUAL, credentials);
+        client = client(options, options.style() != BucketOptions.Style.VIRTUAL, credentials, environment);
     }
 
     /** One request. It may run several times, each in another thread. */
@@ -80,12 +88,13 @@ public final class Bucket implements AutoCloseable {
 
     /** Opens another connection with the same settings. */
     Bucket another() {
-        return new Bucket(name, options, attempts);
+        return new Bucket(name, options, attempts, environment);
     }
 
-    private static S3Client client(BucketOptions options, boolean pathStyle, BucketCredentials credentials) {
+    private static S3Client client(
+            BucketOptions options, boolean pathStyle, BucketCredentials credentials, Map<String, String> environment) {
         S3ClientBuilder builder = S3Client.builder()
-                .httpClient(new BucketHttp(options.authorities(), System.getenv()))
+                .httpClient(new BucketHttp(options.authorities(), environment))
                 .overrideConfiguration(settings -> settings.addExecutionInterceptor(new CutHeaders())
                         .addExecutionInterceptor(new DeniedOperation()))
                 .credentialsProvider(credentials)
@@ -193,7 +202,7 @@ public final class Bucket implements AutoCloseable {
         if (hasWorked || options.style() != BucketOptions.Style.EITHER) {
             return false;
         }
-        try (S3Client other = client(options, false, credentials)) {
+        try (S3Client other = client(options, false, credentials, environment)) {
             if (!name.equals(other.listObjectsV2(request -> request.bucket(name).maxKeys(1))
                     .name())) {
                 return false;
@@ -202,7 +211,7 @@ public final class Bucket implements AutoCloseable {
             return false; // the first rejection is reported
         }
         client.close();
-        client = client(options, false, credentials);
+        client = client(options, false, credentials, environment);
         return true;
     }
 

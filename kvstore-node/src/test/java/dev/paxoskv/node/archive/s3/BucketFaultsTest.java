@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -218,9 +219,8 @@ class BucketFaultsTest {
     /** The stub is also the proxy, so that the name of the bucket needs no DNS. */
     @Test
     void theEndpointOfAProfileMayNeedHostNames() throws IOException {
-        set("http.proxyHost", "127.0.0.1");
-        set("http.proxyPort", Integer.toString(server.getAddress().getPort()));
-        set("http.nonProxyHosts", "none");
+        String address = "localhost:" + server.getAddress().getPort();
+        Map<String, String> proxy = Map.of("http_proxy", "127.0.0.1:" + server.getAddress().getPort());
         List<String> accepted = new CopyOnWriteArrayList<>();
         server.createContext("/", exchange -> {
             boolean virtual = header(exchange, "Host").startsWith("backups.");
@@ -230,7 +230,7 @@ class BucketFaultsTest {
             }
             answer(virtual ? 200 : 403, "<R><Name>backups</Name></R>").handle(exchange);
         });
-        try (ArchiveStore store = open("localhost:" + server.getAddress().getPort(), Style.EITHER, PATIENT)) {
+        try (ArchiveStore store = open(address, Style.EITHER, PATIENT, proxy)) {
             store.delete("one");
         }
         assertThat(accepted).containsExactly("GET /s3", "DELETE /s3/one");
@@ -253,9 +253,14 @@ class BucketFaultsTest {
     }
 
     private static BucketStore open(String address, Style style, Duration deadline) {
+        return open(address, style, deadline, Map.of());
+    }
+
+    private static BucketStore open(String address, Style style, Duration deadline, Map<String, String> environment) {
         URI endpoint = URI.create("http://" + address + "/s3");
         BucketOptions options = new BucketOptions(endpoint, Region.EU_WEST_3, style, null);
-        return new BucketStore(new Bucket("backups", options, new Attempts(deadline, Duration.ZERO)), "backups", "");
+        return new BucketStore(
+                new Bucket("backups", options, new Attempts(deadline, Duration.ZERO), environment), "backups", "");
     }
 
     private static byte[] read(ArchiveStore store) throws IOException {
