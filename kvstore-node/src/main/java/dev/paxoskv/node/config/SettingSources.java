@@ -129,8 +129,8 @@ public final class SettingSources {
             problems.reject(DATA + " ends with a carriage return: save the file that sets it with Unix line ends"
                     + keepData(name));
         } else if (value.contains("\ufffd") && SettingNames.isEssential(name)) {
-            problems.reject(setting + " has bytes that are not UTF-8: save the file that sets it as UTF-8"
-                    + keepData(name));
+            problems.reject(
+                    setting + " has bytes that are not UTF-8: save the file that sets it as UTF-8" + keepData(name));
         } else if (value.matches("([\"']).*\\1") || (hasRest && !isArgument)) {
             String message = setting + " has quotes, a comment or a final space, which count as part of its value";
             if (SettingNames.isEssential(name)) {

@@ -41,8 +41,8 @@ final class MetadataLimit {
             return write.get();
         }
         boolean fits = pending.addAndGet(growth) + size.bytes() <= limit;
-        CompletableFuture<Reply> reply = CompletableFuture.completedFuture(fits ? write : rejection)
-                .thenCompose(Supplier::get);
+        CompletableFuture<Reply> reply =
+                CompletableFuture.completedFuture(fits ? write : rejection).thenCompose(Supplier::get);
         return reply.whenComplete((_, _) -> pending.addAndGet(-growth));
     }
 

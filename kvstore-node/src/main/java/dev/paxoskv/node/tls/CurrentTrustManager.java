@@ -131,7 +131,8 @@ final class CurrentTrustManager extends X509ExtendedTrustManager {
     public X509Certificate[] getAcceptedIssuers() {
         X509Certificate[] issuers = current.getAcceptedIssuers();
         long bytes = Stream.of(issuers)
-                .mapToLong(issuer -> Short.BYTES + issuer.getSubjectX500Principal().getEncoded().length)
+                .mapToLong(
+                        issuer -> Short.BYTES + issuer.getSubjectX500Principal().getEncoded().length)
                 .sum();
         return bytes > mostBytesOfNames ? new X509Certificate[0] : issuers;
     }

@@ -73,7 +73,8 @@ final class ExtremeRequests {
     }
 
     private static boolean isRecursive(FieldDescriptor field) {
-        return List.of("TxnRequest", "RequestOp").contains(field.getMessageType().getName());
+        return List.of("TxnRequest", "RequestOp")
+                .contains(field.getMessageType().getName());
     }
 
     /** Prefers a list. */

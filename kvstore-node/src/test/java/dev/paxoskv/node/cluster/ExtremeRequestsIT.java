@@ -162,7 +162,8 @@ class ExtremeRequestsIT {
                 .clientTimeout(TestCluster.PATIENCE)
                 .build(1);
         node = cluster.start().member(0);
-        httpPort = NettyChannelBuilder.forAddress(node.ports().host(), node.ports().http())
+        httpPort = NettyChannelBuilder.forAddress(
+                        node.ports().host(), node.ports().http())
                 .usePlaintext()
                 .build();
     }
@@ -186,17 +187,23 @@ class ExtremeRequestsIT {
     void usersAndRolesAtTheirLimitsFitAndTheirProductsAreRejected() throws Exception {
         AuthGrpc.AuthFutureStub auth = AuthGrpc.newFutureStub(node.grpc().channel());
         int many = Tier.size(1500, 10_000);
-        inBatches(many, i -> auth.roleAdd(
-                AuthRoleAddRequest.newBuilder().setName("r" + i).build()));
+        inBatches(
+                many,
+                i -> auth.roleAdd(
+                        AuthRoleAddRequest.newBuilder().setName("r" + i).build()));
         inBatches(1000, i -> auth.roleGrantPermission(grant("r0", "app/" + i)));
-        inBatches(many, i -> auth.userAdd(AuthUserAddRequest.newBuilder()
-                .setName("u" + i)
-                .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
-                .build()));
-        inBatches(many, i -> auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
-                .setUser("u" + i)
-                .setRole("r0")
-                .build()));
+        inBatches(
+                many,
+                i -> auth.userAdd(AuthUserAddRequest.newBuilder()
+                        .setName("u" + i)
+                        .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+                        .build()));
+        inBatches(
+                many,
+                i -> auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("u" + i)
+                        .setRole("r0")
+                        .build()));
 
         String longKey = "k".repeat(4000);
         String permission = "/api/v1/auth/roles/r1/permissions?access=read&key=" + longKey;
@@ -354,7 +361,8 @@ class ExtremeRequestsIT {
                 answer.completeExceptionally(failure);
             }
         };
-        WebSocket socket = HTTP.newWebSocketBuilder().buildAsync(target, listener).join();
+        WebSocket socket =
+                HTTP.newWebSocketBuilder().buildAsync(target, listener).join();
         socket.sendText(message, true).join();
         String text = answer.join();
         socket.abort();
@@ -391,7 +399,8 @@ class ExtremeRequestsIT {
         String value = "v".repeat(LARGEST.bytes() / OPERATIONS / 2 - 8);
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (int i = 0; i < OPERATIONS; i++) {
-            PutRequest.Builder put = PutRequest.newBuilder().setKey(text("t" + i)).setValue(text(value));
+            PutRequest.Builder put =
+                    PutRequest.newBuilder().setKey(text("t" + i)).setValue(text(value));
             txn.addCompare(Compare.newBuilder().setKey(put.getKey()))
                     .addSuccess(RequestOp.newBuilder().setRequestPut(put))
                     .addFailure(RequestOp.newBuilder().setRequestPut(put));

@@ -36,7 +36,8 @@ class Ipv6IT {
     @Test
     void commandsAndClientsReachTheMembers() throws IOException {
         assumeTrue(NodePorts.hasIpv6(), "skipped: this machine has no IPv6");
-        List<NodePorts> ports = NodePorts.free(3).stream().map(each -> each.at("::1")).toList();
+        List<NodePorts> ports =
+                NodePorts.free(3).stream().map(each -> each.at("::1")).toList();
         Path audit = directory.resolve("audit.log");
         try (TestCluster cluster = single("first", ports.get(0));
                 TestCluster empty = single("empty", ports.get(2))) {
@@ -72,11 +73,16 @@ class Ipv6IT {
     }
 
     private static void addAndMove(Member joining, String http) {
-        joining.process().start().await("the new node answers", () -> joining.http().passes("/q/health/live"));
+        joining.process()
+                .start()
+                .await("the new node answers", () -> joining.http().passes("/q/health/live"));
         run(http, "member add " + joining.http().url() + " --voter");
         joining.awaitReady();
         assertThat(run(http, "status --cluster")).contains(joining.ports().httpAddress());
-        run(http, "member update " + joining.name() + " --peer [0::1]:" + joining.ports().peer());
+        run(
+                http,
+                "member update " + joining.name() + " --peer [0::1]:"
+                        + joining.ports().peer());
         assertThat(run(joining.http().url(), "get k")).contains("v");
     }
 

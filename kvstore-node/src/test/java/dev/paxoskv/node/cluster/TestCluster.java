@@ -104,7 +104,8 @@ public final class TestCluster implements AutoCloseable {
 
         private Member create(int index, String name, NodePorts ports, List<String> arguments, Path log) {
             List<String> all = new ArrayList<>(arguments);
-            all.addAll(tls ? requireNonNullElse(certificate, TestCertificates.NODE).flags() : List.of());
+            all.addAll(
+                    tls ? requireNonNullElse(certificate, TestCertificates.NODE).flags() : List.of());
             Member node = new Member(
                     index,
                     name,

@@ -65,16 +65,17 @@ class V2ApiTest {
         byte[] answer = StatusResponse.newBuilder().setVersion(release).build().toByteArray();
         Buffer message =
                 Buffer.buffer().appendByte((byte) 0).appendInt(answer.length).appendBytes(answer);
-        var server = VERTX.createHttpServer().requestHandler(request -> request.endHandler(_ -> {
-            if (request.path().equals("/v2/keys/")) {
-                request.response().setStatusCode(status).end(page);
-            } else {
-                request.response()
-                        .putHeader("content-type", "application/grpc")
-                        .putTrailer("grpc-status", "0")
-                        .end(message);
-            }
-        }));
+        var server = VERTX.createHttpServer()
+                .requestHandler(request -> request.endHandler(_ -> {
+                    if (request.path().equals("/v2/keys/")) {
+                        request.response().setStatusCode(status).end(page);
+                    } else {
+                        request.response()
+                                .putHeader("content-type", "application/grpc")
+                                .putTrailer("grpc-status", "0")
+                                .end(message);
+                    }
+                }));
         server.listen(0, "127.0.0.1").toCompletionStage().toCompletableFuture().join();
         return URI.create("http://127.0.0.1:" + server.actualPort());
     }

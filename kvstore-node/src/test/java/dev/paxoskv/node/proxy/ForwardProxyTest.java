@@ -73,7 +73,8 @@ class ForwardProxyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"socks5://u:secret@p:1", "https://u:secret@p", "u:secret%@p", "u:secret@p:65536", "u:secret"})
+    @ValueSource(
+            strings = {"socks5://u:secret@p:1", "https://u:secret@p", "u:secret%@p", "u:secret@p:65536", "u:secret"})
     void anUnusableProxyIsNamedWithoutItsPassword(String value) {
         assertThatThrownBy(() -> ForwardProxy.of(SECURE, Map.of("HTTPS_PROXY", value)))
                 .hasMessageStartingWith("invalid HTTPS_PROXY: expected http://")

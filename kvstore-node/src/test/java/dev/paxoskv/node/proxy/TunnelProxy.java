@@ -60,8 +60,10 @@ public final class TunnelProxy implements AutoCloseable {
                 if (head.contains(": Basic ")) {
                     wrongLogins.add(head);
                 }
-                send(client, "HTTP/1.1 407 Login\r\nProxy-Authenticate: Basic realm=\"test\"\r\nContent-Length: 0"
-                        + "\r\nConnection: close\r\n\r\n");
+                send(
+                        client,
+                        "HTTP/1.1 407 Login\r\nProxy-Authenticate: Basic realm=\"test\"\r\nContent-Length: 0"
+                                + "\r\nConnection: close\r\n\r\n");
             } else if (head.startsWith("CONNECT ")) {
                 tunnels.add(head.lines().findFirst().orElseThrow());
                 send(client, "HTTP/1.1 200 OK\r\n\r\n");

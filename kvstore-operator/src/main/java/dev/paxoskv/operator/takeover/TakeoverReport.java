@@ -81,7 +81,8 @@ record TakeoverReport(
             case EtcdNeeded ->
                 "etcd is retired or its Service was moved, but this cluster may lack some of its writes:"
                         + (etcd.erasesDataAtStart()
-                                ? " first set " + EtcdObjects.DISASTER_RECOVERY + " to no, or etcd deletes its data; then"
+                                ? " first set " + EtcdObjects.DISASTER_RECOVERY
+                                        + " to no, or etcd deletes its data; then"
                                 : "")
                         + " restore the Services, and remove the scheduling gate with " + etcd.kubectl()
                         + " edit statefulset/" + etcd.access().spec().statefulSet();

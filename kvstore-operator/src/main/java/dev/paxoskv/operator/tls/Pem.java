@@ -23,11 +23,10 @@ final class Pem {
 
     static List<X509Certificate> certificates(String text) throws UnusableException {
         try {
-            List<X509Certificate> certificates = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(bytes(text))
-                    .stream()
-                    .map(X509Certificate.class::cast)
-                    .toList();
+            List<X509Certificate> certificates =
+                    CertificateFactory.getInstance("X.509").generateCertificates(bytes(text)).stream()
+                            .map(X509Certificate.class::cast)
+                            .toList();
             if (certificates.isEmpty()) {
                 throw new UnusableException("there is no PEM certificate in the text");
             }
@@ -39,9 +38,7 @@ final class Pem {
 
     static List<X509CRL> revocationLists(String text) throws UnusableException {
         try {
-            List<X509CRL> lists = CertificateFactory.getInstance("X.509")
-                    .generateCRLs(bytes(text))
-                    .stream()
+            List<X509CRL> lists = CertificateFactory.getInstance("X.509").generateCRLs(bytes(text)).stream()
                     .map(X509CRL.class::cast)
                     .toList();
             if (lists.isEmpty()) {

@@ -41,7 +41,9 @@ public final class MetadataSize {
     public long bytes() {
         return auth.users().values().stream().mapToLong(User::bytes).sum()
                 + auth.roles().values().stream().mapToLong(Role::bytes).sum()
-                + quotas.stream().mapToLong(quota -> entry(quota.prefix().length)).sum()
+                + quotas.stream()
+                        .mapToLong(quota -> entry(quota.prefix().length))
+                        .sum()
                 + classes.stream().mapToLong(MetadataSize::ofClass).sum();
     }
 
@@ -98,7 +100,9 @@ public final class MetadataSize {
     private static long ofClass(RequestClass rule) {
         return entry(rule.name().length())
                 + ofNames(Stream.concat(rule.users().stream(), rule.roles().stream()))
-                + rule.prefixes().stream().mapToLong(prefix -> part(prefix.length)).sum();
+                + rule.prefixes().stream()
+                        .mapToLong(prefix -> part(prefix.length))
+                        .sum();
     }
 
     private static long ofNames(Stream<String> names) {

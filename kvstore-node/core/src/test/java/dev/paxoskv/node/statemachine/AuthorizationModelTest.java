@@ -95,7 +95,8 @@ class AuthorizationModelTest {
     }
 
     private static boolean isInAny(List<KeyRange> ranges, byte[] key) {
-        return ranges.stream().anyMatch(range -> Keys.compare(range.from(), key) <= 0 && Keys.isBefore(key, range.to()));
+        return ranges.stream()
+                .anyMatch(range -> Keys.compare(range.from(), key) <= 0 && Keys.isBefore(key, range.to()));
     }
 
     private int run(int seed) {

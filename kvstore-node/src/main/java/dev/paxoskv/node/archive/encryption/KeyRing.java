@@ -94,8 +94,7 @@ public final class KeyRing {
             String identity =
                     new X25519KeyPairGenerator().generateKeyPair().getPrivate().toString();
             String comment = "# key " + new Key(identity).id() + ", created " + now.truncatedTo(ChronoUnit.SECONDS);
-            return parse(
-                    name, file, (isEmpty() ? "" : text.stripTrailing() + "\n") + comment + "\n" + identity + "\n");
+            return parse(name, file, (isEmpty() ? "" : text.stripTrailing() + "\n") + comment + "\n" + identity + "\n");
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot create a key: " + e.getMessage(), e);
         }

@@ -94,7 +94,8 @@ record LocalFile(Path file) implements SnapshotLocation {
         }
         Path target = target();
         if (isDescriptor(target)) { // its holder would keep the old file, and it may be one of the runtime's own
-            throw new IOException("it is a file descriptor, but no pipe; name the file itself, or - for standard output");
+            throw new IOException(
+                    "it is a file descriptor, but no pipe; name the file itself, or - for standard output");
         }
         return PartFile.open(part(target), target);
     }

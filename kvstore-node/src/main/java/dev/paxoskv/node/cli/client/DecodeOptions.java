@@ -51,7 +51,9 @@ public final class DecodeOptions {
      * @param json the result for programs, in which this method replaces the value
      */
     public void print(Console console, Output output, String heading, byte @Nullable [] value, ObjectNode json) {
-        String yaml = value == null ? "" : decode(output, List.of(value), List.of(json)).getFirst();
+        String yaml = value == null
+                ? ""
+                : decode(output, List.of(value), List.of(json)).getFirst();
         String text = (heading.isEmpty() ? "" : "---\n# " + heading + "\n") + yaml;
         print(console, output, text, json);
     }

@@ -92,8 +92,8 @@ final class ConfigFile {
             List<NodeTuple> entries = new ArrayList<>();
             collect(mapping, entries, new HashSet<>(), new IdentityHashMap<>());
             // the obsolete key comes last, because it depends on its successor
-            Map<Boolean, List<NodeTuple>> byAge =
-                    entries.stream().collect(Collectors.partitioningBy(entry -> key(entry).equals(OLD_CA)));
+            Map<Boolean, List<NodeTuple>> byAge = entries.stream()
+                    .collect(Collectors.partitioningBy(entry -> key(entry).equals(OLD_CA)));
             Stream.of(false, true)
                     .flatMap(isOld -> byAge.getOrDefault(isOld, List.of()).stream())
                     .forEach(entry -> readEntry(section, entry));

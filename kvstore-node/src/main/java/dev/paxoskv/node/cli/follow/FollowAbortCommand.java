@@ -39,8 +39,9 @@ final class FollowAbortCommand extends TargetCommand {
             Source source = FirstContact.with(etcd, target);
             Stage before = target.stage();
             // the fence comes after all writes in etcd's log, so an etcd that has it has lost none
-            boolean hasLostFence =
-                    !before.isLive() && !before.isFollowing() && !source.fences().contains(before.attempt());
+            boolean hasLostFence = !before.isLive()
+                    && !before.isFollowing()
+                    && !source.fences().contains(before.attempt());
             Stage found = new Cutover(target, source, console.err()::println).abort();
             print(
                     (found.isFollowing() ? "no cut-over was in progress" : "aborted attempt " + found.attempt())

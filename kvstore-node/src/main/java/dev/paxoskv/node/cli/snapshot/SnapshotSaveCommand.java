@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "save",
-        description = "Save a snapshot of the whole store to a file, a pipe or an S3 bucket while the cluster is serving.",
+        description =
+                "Save a snapshot of the whole store to a file, a pipe or an S3 bucket while the cluster is serving.",
         footer = """
                 The snapshot contains every write that was acknowledged before the command started. The command \
                 writes to 'FILE.part', and renames that file when the snapshot is complete, verified and durable. \
@@ -103,7 +104,8 @@ public final class SnapshotSaveCommand extends ClientCommand {
             if (verify && target.location().isStream()) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "--verify cannot read " + target + " again; check the stored copy with 'paxoskv snapshot status'");
+                        "--verify cannot read " + target
+                                + " again; check the stored copy with 'paxoskv snapshot status'");
             }
             requireFree(target.location());
             report = new SnapshotReport(save(target.location()), Encryption.by(encryption.keys()));

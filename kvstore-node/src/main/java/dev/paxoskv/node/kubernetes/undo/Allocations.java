@@ -100,7 +100,8 @@ final class Allocations {
         return Fields.all(claim, "/status/allocation/devices/results/[]")
                 .filter(result -> !result.path("adminAccess").asBoolean())
                 .map(result -> {
-                    String device = text(result, "/driver") + "/" + text(result, "/pool") + "/" + text(result, "/device");
+                    String device =
+                            text(result, "/driver") + "/" + text(result, "/pool") + "/" + text(result, "/device");
                     return result.hasNonNull("shareID") ? new Share.Part(device) : new Share.Whole(device);
                 });
     }
@@ -118,8 +119,8 @@ final class Allocations {
                 .flatMap(container -> Fields.all(container, "/ports/[]"))
                 .filter(port -> port.path("hostPort").asInt() > 0)
                 .flatMap(port -> {
-                    String name =
-                            text(port, "/hostPort") + "/" + port.path("protocol").asText("TCP") + " on " + nodeOf(pod);
+                    String name = text(port, "/hostPort") + "/"
+                            + port.path("protocol").asText("TCP") + " on " + nodeOf(pod);
                     String host = text(port, "/hostIP");
                     return ANY_HOST.contains(host)
                             ? Stream.<Share>of(new Share.Whole(name))

@@ -57,7 +57,8 @@ final class Dependencies {
     private List<StoredObject> parentsOf(StoredObject object) {
         Stream<StoredObject> named = object.references().stream()
                 .filter(reference -> reference.tie().isLikeOwner())
-                .flatMap(reference -> Stream.ofNullable(old.get(reference.key())).filter(reference::admits));
+                .flatMap(
+                        reference -> Stream.ofNullable(old.get(reference.key())).filter(reference::admits));
         return Stream.concat(old.ownersOf(object).stream(), named).toList();
     }
 

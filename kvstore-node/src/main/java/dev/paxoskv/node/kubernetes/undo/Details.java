@@ -114,8 +114,7 @@ sealed interface Details {
                                 .toList());
             case ObjectKey.CRDS ->
                 new Definition(
-                        texts(spec, "/versions/[]/name"),
-                        text(spec, "/scope").equals("Namespaced"));
+                        texts(spec, "/versions/[]/name"), text(spec, "/scope").equals("Namespaced"));
             default -> NONE;
         };
     }

@@ -50,9 +50,7 @@ final class Fields {
     /** Returns the time some seconds after another one; {@link Instant#MAX} if either is missing. */
     static Instant after(JsonNode time, JsonNode seconds) {
         try {
-            return seconds.canConvertToInt()
-                    ? Instant.parse(time.asText()).plusSeconds(seconds.asInt())
-                    : Instant.MAX;
+            return seconds.canConvertToInt() ? Instant.parse(time.asText()).plusSeconds(seconds.asInt()) : Instant.MAX;
         } catch (DateTimeParseException _) {
             return Instant.MAX;
         }

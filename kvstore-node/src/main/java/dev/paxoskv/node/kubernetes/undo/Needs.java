@@ -34,7 +34,8 @@ final class Needs {
         if (found == null || found.isTerminating()) {
             return Optional.of(
                     key.is(ObjectKey.NODES)
-                            ? "its node " + key.name() + " is gone or being deleted, so Kubernetes would delete it again"
+                            ? "its node " + key.name()
+                                    + " is gone or being deleted, so Kubernetes would delete it again"
                             : "its data was deleted with its content " + key.name());
         }
         if (found.details() instanceof Details.Content(String uid) && !uid.isEmpty() && !uid.equals(object.uid())) {
@@ -65,7 +66,9 @@ final class Needs {
                 .filter(reference -> !isMet(reference))
                 .findFirst()
                 .map(reference -> "Kubernetes would delete it again, because " + reference.key()
-                        + (current.get(reference.key()) == null ? " does not return" : " is not the object that it was"));
+                        + (current.get(reference.key()) == null
+                                ? " does not return"
+                                : " is not the object that it was"));
     }
 
     /** Returns the old objects that an object needs to work. What was missing before the deletion is no loss. */

@@ -121,7 +121,8 @@ public final class Planner {
             wanted.add(ObjectKey.clusterWide(ObjectKey.CRDS, object.key().resource()));
             object.owners().forEach(owner -> Inventory.placesOf(object, owner).forEach(wanted::add));
             object.references().stream()
-                    .filter(reference -> reference.tie() != References.Tie.USES) // those count only if they are old objects
+                    .filter(reference ->
+                            reference.tie() != References.Tie.USES) // those count only if they are old objects
                     .forEach(reference -> wanted.add(reference.key()));
         }
         return Inventory.read(

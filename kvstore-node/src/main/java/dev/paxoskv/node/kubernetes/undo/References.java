@@ -168,7 +168,9 @@ final class References {
     private static Stream<Reference> ofToken(ObjectKey key, JsonNode object) {
         return key.is(ObjectKey.SECRETS) && text(object, "/type").equals("kubernetes.io/service-account-token")
                 ? Stream.of(new Reference(
-                        COLLECTED, key.sibling(ACCOUNTS, text(object, ACCOUNT + ".name")), text(object, ACCOUNT + ".uid")))
+                        COLLECTED,
+                        key.sibling(ACCOUNTS, text(object, ACCOUNT + ".name")),
+                        text(object, ACCOUNT + ".uid")))
                 : Stream.of();
     }
 

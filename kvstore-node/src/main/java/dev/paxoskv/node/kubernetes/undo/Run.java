@@ -47,7 +47,8 @@ sealed interface Run {
         // The controller of ResourceClaims remembers deleted pods, and only the scheduler allocates devices.
         if (!text(pod, "/spec/nodeName").isEmpty()
                 && !pod.at("/spec/resourceClaims").isEmpty()) {
-            return new Unrepeatable("Kubernetes would free its devices, and gives none to a pod that has a node already");
+            return new Unrepeatable(
+                    "Kubernetes would free its devices, and gives none to a pod that has a node already");
         }
         return new Unfinished(deadlineOf(pod));
     }

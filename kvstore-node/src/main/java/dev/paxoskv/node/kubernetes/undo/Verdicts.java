@@ -106,8 +106,8 @@ final class Verdicts {
             });
         }
         losses.addAll(0, data);
-        Map<Boolean, List<StoredObject>> isWorkload =
-                returning.stream().collect(Collectors.partitioningBy(each -> each.details() instanceof Details.Workload));
+        Map<Boolean, List<StoredObject>> isWorkload = returning.stream()
+                .collect(Collectors.partitioningBy(each -> each.details() instanceof Details.Workload));
         Stream.of(false, true)
                 .flatMap(which -> isWorkload.getOrDefault(which, List.of()).stream())
                 .filter(each -> !broken.contains(each))

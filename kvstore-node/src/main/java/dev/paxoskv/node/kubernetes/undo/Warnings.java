@@ -48,8 +48,9 @@ final class Warnings {
     private static Stream<String> ofReturning(StoredObject object, Verdicts verdicts) {
         Stream.Builder<String> found = Stream.builder();
         if (!object.isReadable()) {
-            found.add("encrypted or unreadable, and returns unchecked. If it has an owner or a service account that does"
-                    + " not return before it, or was already being deleted, Kubernetes deletes it again");
+            found.add(
+                    "encrypted or unreadable, and returns unchecked. If it has an owner or a service account that does"
+                            + " not return before it, or was already being deleted, Kubernetes deletes it again");
         }
         if (verdicts.hazards().hasUnreadableVolume(object)
                 || (!object.isReadable() && object.key().is(ObjectKey.CLAIMS))) {

@@ -77,7 +77,8 @@ final class JsonRequests {
             JsonRequests parser = new JsonRequests(text, limits.count(empty));
             List<Message> messages =
                     method.getType().clientSendsOneMessage() ? List.of(parser.only(empty)) : parser.stream(empty);
-            long content = messages.stream().mapToLong(Message::getSerializedSize).sum();
+            long content =
+                    messages.stream().mapToLong(Message::getSerializedSize).sum();
             return new Parsed(messages, content + parser.elements.bytes());
         } catch (JsonText.InvalidException noText) {
             throw invalid(String.valueOf(noText.getMessage()));

@@ -37,12 +37,11 @@ enum NoAnswer {
     static String reason(Throwable failure) {
         Throwable root = Throwables.getRootCause(failure);
         String cause = root.getMessage() == null ? root.toString() : root.getMessage();
-        String text =
-                switch (of(failure)) {
-                    case VACANT -> "the connection was refused";
-                    case UNUSABLE -> "the address is unusable (" + cause + ")";
-                    case SILENT, REJECTING -> isTimeout(failure) ? "no answer came in time" : cause;
-                };
+        String text = switch (of(failure)) {
+            case VACANT -> "the connection was refused";
+            case UNUSABLE -> "the address is unusable (" + cause + ")";
+            case SILENT, REJECTING -> isTimeout(failure) ? "no answer came in time" : cause;
+        };
         return text.substring(0, Math.min(text.length(), LONGEST_REASON)).replaceAll("[^ -~]", "?");
     }
 

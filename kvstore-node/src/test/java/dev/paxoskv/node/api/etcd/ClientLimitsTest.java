@@ -389,7 +389,9 @@ class ClientLimitsTest {
         TxnRequest small = TxnRequest.newBuilder()
                 .addAllCompare(Collections.nCopies(
                         128,
-                        Compare.newBuilder().setKey(ByteString.copyFromUtf8("a")).build()))
+                        Compare.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("a"))
+                                .build()))
                 .build();
         String json = "{\"compare\":[" + "{\"key\":\"YQ==\"},".repeat(127) + "{\"key\":\"YQ==\"}]}";
         String gateway = "POST /v3/kv/txn HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + json.length()

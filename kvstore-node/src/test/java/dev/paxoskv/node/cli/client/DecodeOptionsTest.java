@@ -29,7 +29,8 @@ class DecodeOptionsTest {
 
     private static String printed(String field, String format, int lines) {
         String nested = "{\"a\":".repeat(150) + '"' + "x\\n".repeat(lines) + '"' + "}".repeat(150);
-        String object = "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"" + field + "\":" + nested + "}}";
+        String object =
+                "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"" + field + "\":" + nested + "}}";
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(text, true, UTF_8);
         new DecodeOptions()

@@ -192,8 +192,9 @@ class FileArgumentsTest {
 
     private CommandLineRun redirected(String redirection, String line) {
         String[] words = words(line);
-        ProcessBuilder process =
-                NativeExecutable.isSelected() ? NativeExecutable.command(words) : CommandLineProcess.withAllLibraries(words);
+        ProcessBuilder process = NativeExecutable.isSelected()
+                ? NativeExecutable.command(words)
+                : CommandLineProcess.withAllLibraries(words);
         List<String> command = new ArrayList<>(List.of("sh", "-c", redirection + "; exec \"$@\"", "sh"));
         command.addAll(process.command());
         return CommandLineRun.ofProcess(process.command(command).directory(directory.toFile()), new byte[0]);
@@ -236,7 +237,8 @@ class FileArgumentsTest {
         succeeds(SNAPSHOT, "snapshot restore - --data-dir ~/data --name n --peer h:1 --http h:2 --grpc h:3");
         assertThat(directory.resolve("data")).isNotEmptyDirectory();
 
-        byte[] etcd = succeeds(SNAPSHOT, "snapshot export - --format etcd --to -").output();
+        byte[] etcd =
+                succeeds(SNAPSHOT, "snapshot export - --format etcd --to -").output();
         assertThat(succeeds(etcd, "snapshot status -").text()).contains("etcd");
     }
 

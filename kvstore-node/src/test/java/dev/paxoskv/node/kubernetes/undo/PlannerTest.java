@@ -136,7 +136,8 @@ class PlannerTest extends PlannerTestBase {
                 claim("shop/web-1-scratch", "gone").controlledBy(pod));
 
         assertThat(stages(NAMESPACE))
-                .containsExactly(stage(WEB, slice, bare, manual, selecting), stage(endpoints), stage(mirror), stage(SHOP));
+                .containsExactly(
+                        stage(WEB, slice, bare, manual, selecting), stage(endpoints), stage(mirror), stage(SHOP));
         assertThat(losses(NAMESPACE)).isEmpty();
         assertThat(warnings(NAMESPACE)).isEqualTo("pods shop/bare: was not finished, and runs again");
         deleted(Manifest.of("Pod", "pods/shop/c"), Manifest.of("Pod", "pods/shop/d"));

@@ -127,7 +127,8 @@ class KeySourceTest {
             firstLine = new FutureTask<>(() -> rejectAll(server));
             Thread.ofVirtual().start(firstLine);
             KeySource source = source("https://" + address + "/keys", null, Map.of("https_proxy", address));
-            assertThatThrownBy(source::read).hasMessageContaining("; through the proxy " + address + " of https_proxy: ");
+            assertThatThrownBy(source::read)
+                    .hasMessageContaining("; through the proxy " + address + " of https_proxy: ");
         }
         assertThat(firstLine.get()).isEqualTo("CONNECT " + address + " HTTP/1.1");
     }
@@ -151,7 +152,8 @@ class KeySourceTest {
     @Test
     void plainHttpNeverPassesAProxy() throws Exception {
         try (TestIssuer issuer = new TestIssuer()) {
-            Map<String, String> environment = Map.of("all_proxy", redirectingTo("/").replace("/keys", ""));
+            Map<String, String> environment =
+                    Map.of("all_proxy", redirectingTo("/").replace("/keys", ""));
             assertThat(source(issuer.url() + "/keys", null, environment).read()).containsKey("keys");
         }
         assertThat(authorizations).as("the requests to the proxy").isEmpty();
