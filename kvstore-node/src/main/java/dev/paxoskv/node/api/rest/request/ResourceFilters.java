@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -107,7 +108,7 @@ public class ResourceFilters {
      */
     public static <T> T parseBody(RoutingContext routing, Function<byte[], T> parser, ToIntFunction<T> elements) {
         Exchange exchange = Exchange.of(routing);
-        byte[] body = routing.remove(BODY);
+        byte[] body = Objects.requireNonNull(routing.remove(BODY), "the request has no body");
         int length = body.length; // so that the body is garbage while its text is parsed
         T parsed = exchange.memory().limits().parseJson(body, parser);
         exchange.context().countDecoded(length + (long) CallMemory.ELEMENT_BYTES * elements.applyAsInt(parsed));
