@@ -220,7 +220,8 @@ class BucketFaultsTest {
     @Test
     void theEndpointOfAProfileMayNeedHostNames() throws IOException {
         String address = "localhost:" + server.getAddress().getPort();
-        Map<String, String> proxy = Map.of("http_proxy", "127.0.0.1:" + server.getAddress().getPort());
+        Map<String, String> proxy =
+                Map.of("http_proxy", "127.0.0.1:" + server.getAddress().getPort());
         List<String> accepted = new CopyOnWriteArrayList<>();
         server.createContext("/", exchange -> {
             boolean virtual = header(exchange, "Host").startsWith("backups.");
