@@ -67,7 +67,7 @@ class V2ApiTest {
                 Buffer.buffer().appendByte((byte) 0).appendInt(answer.length).appendBytes(answer);
         var server = VERTX.createHttpServer()
                 .requestHandler(request -> request.endHandler(_ -> {
-                    if (request.path().equals("/v2/keys/")) {
+                    if (String.valueOf(request.path()).equals("/v2/keys/")) {
                         request.response().setStatusCode(status).end(page);
                     } else {
                         request.response()
