@@ -108,7 +108,7 @@ public final class SettingSources {
         return value.getConfigSourceOrdinal() == SysPropConfigSource.ORDINAL;
     }
 
-    /** Release 0.5.0 overlooks a setting behind a byte order mark, so the node may have stored its data by the default. */
+    /** Older releases overlook a setting behind a byte order mark, so the node may have its data in the default directory. */
     private static void checkDataElsewhere(String data, SettingProblems problems) {
         PathSettings.dataElsewhere(Path.of(System.getProperty("user.dir")), data)
                 .ifPresent(other -> problems.reject(DATA + " names " + data + ", which has no data, but " + other
