@@ -53,6 +53,10 @@ public final class RootPassword {
     private final Passwords passwords;
     private final Consumer<String> warnings;
     private final Consumer<Boolean> staleness;
+
+    /** The content of the file at the start of the node, which can be long before the first check; empty if it had none. */
+    private final String atStart;
+
     private String applied = "";
 
     /** The stored hash with which {@link #applied} was last compared. A comparison is slow on purpose. */
@@ -82,6 +86,15 @@ public final class RootPassword {
         this.saved = saved;
         this.passwords = passwords;
         this.warnings = warnings;
+        atStart = readIfValid(file);
+    }
+
+    private static String readIfValid(Path file) {
+        try {
+            return read(file);
+        } catch (IllegalArgumentException _) {
+            return ""; // a check reports the cause
+        }
     }
 
     /**
@@ -145,7 +158,10 @@ public final class RootPassword {
     }
 
     private boolean hasChanged(String password) {
-        return applied.isEmpty() ? !saved.isUnchanged(password, passwords) : !password.equals(applied);
+        if (applied.isEmpty()) {
+            return !password.equals(atStart) || !saved.isUnchanged(password, passwords);
+        }
+        return !password.equals(applied);
     }
 
     private void compare() {

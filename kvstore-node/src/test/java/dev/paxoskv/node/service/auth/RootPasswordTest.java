@@ -61,6 +61,16 @@ class RootPasswordTest {
     }
 
     @Test
+    void aNewMemberAppliesAChangeBetweenItsStartAndItsFirstCheck() throws IOException {
+        start("a", "leaked");
+        saved("b").beginAsNewMember();
+        RootPassword joining = create("b", "leaked");
+        file("b", "new");
+        joining.check();
+        assertThat(opensWith("new")).isTrue();
+    }
+
+    @Test
     void aFileResetsThePasswordAgainAfterAStartWithoutIt() throws IOException {
         saved("a").beginAsNewMember();
         start("a", "reset");
@@ -216,15 +226,19 @@ class RootPasswordTest {
     }
 
     private RootPassword start(String name, String password) throws IOException {
-        RootPassword member = new RootPassword(
+        RootPassword member = create(name, password);
+        member.check();
+        return member;
+    }
+
+    private RootPassword create(String name, String password) throws IOException {
+        return new RootPassword(
                 store,
                 file(name, password),
                 saved(name),
                 passwords,
                 warnings::add,
                 isStale -> stale.put(name, isStale));
-        member.check();
-        return member;
     }
 
     private AppliedPassword saved(String name) throws IOException {
