@@ -47,19 +47,24 @@ class SecondSiteIT {
     @Test
     void theVotersMoveThereAndBackAndTheStandbyOutlivesThem() throws IOException {
         try (TestCluster cluster = TestCluster.in(directory)
-                        .each(member -> member.process().with("PAXOSKV_MEMBER_ZONE", zone(member)))
-                        .build(NodePorts.atOwnHosts(2 * SITE));
-                PeerRelay _ =
-                        new PeerRelay(cluster.members(), (a, b) -> zone(a).equals(zone(b)) ? Duration.ZERO : DELAY)) {
-            cluster.start();
-            Member leader = cluster.awaitLeader();
-            assertThat(succeed(leader, "member demote " + leader.name())).contains("is a learner");
-            assertThat(leader.isLeader()).isFalse();
-            switchTo(cluster, "east");
+                .each(member -> member.process().with("PAXOSKV_MEMBER_ZONE", zone(member)))
+                .build(NodePorts.atOwnHosts(2 * SITE))) {
+            String id;
+            // a recovery would take the ports of the relay for members that still run
+            try (PeerRelay _ =
+                    new PeerRelay(cluster.members(), (a, b) -> zone(a).equals(zone(b)) ? Duration.ZERO : DELAY)) {
+                cluster.start();
+                Member leader = cluster.awaitLeader();
+                id = leader.http().status().path("cluster_id").asText();
+                assertThat(succeed(leader, "member demote " + leader.name())).contains("is a learner");
+                assertThat(leader.isLeader()).isFalse();
+                switchTo(cluster, "east");
 
-            moveUnderLoad(cluster);
-            loseALearner(cluster);
-            loseTheVoters(cluster);
+                moveUnderLoad(cluster);
+                loseALearner(cluster);
+                loseTheVoters(cluster);
+            }
+            recover(cluster.member(SITE), id);
         }
     }
 
@@ -157,13 +162,14 @@ class SecondSiteIT {
         Member survivor = cluster.member(SITE);
         succeed(cluster.member(0), "put " + KEYS.getFirst() + " last");
         assertThat(read(survivor).value()).isEqualTo("last");
-        String id = survivor.http().status().path("cluster_id").asText();
         cluster.members().stream()
                 .filter(each -> each.index() != SITE && each.process().isAlive())
                 .forEach(each -> each.process().kill());
         survivor.process().terminate();
         survivor.process().awaitEnd(PATIENCE);
+    }
 
+    private void recover(Member survivor, String id) {
         String data = directory.resolve(survivor.name()).toString();
         Program recovery = Program.run(directory, "recover", "--data-dir", data, "--acknowledge-data-loss", id);
         assertThat(recovery.exitCode()).as(recovery.output()).isZero();
