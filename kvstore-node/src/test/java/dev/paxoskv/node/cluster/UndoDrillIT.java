@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.offline.SeaweedServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ class UndoDrillIT {
                                 .text()
                                 .contains("shop/taxi"));
 
-                String[] deletion = run(step(1))
+                String[] deletion = run(step(1), ExitCode.OK)
                         .lines()
                         .filter(line -> line.contains("\tdelete\t"))
                         .findFirst()
@@ -62,8 +63,10 @@ class UndoDrillIT {
                         .split("\t", -1);
                 String dryRun = step(2).replace("REVISION", deletion[1]);
                 assertThat(deletion[0]).endsWith("+05:30");
-                assertThat(run(dryRun)).contains("keep\tshop/fee", "restore\tshop/tax", deletion[0]);
-                assertThat(run(dryRun.replace("--dry-run", "--yes"))).contains("reverted 1 keys");
+                // the key with a later change stays, so the undo is incomplete
+                assertThat(run(dryRun, ExitCode.CONFLICT)).contains("keep\tshop/fee", "restore\tshop/tax", deletion[0]);
+                assertThat(run(dryRun.replace("--dry-run", "--yes"), ExitCode.CONFLICT))
+                        .contains("reverted 1 keys");
             }
             assertThat(client("get --prefix shop/")).isEqualTo("shop/fee\t2\nshop/tax\t19\nshop/taxi\t3\n");
         }
@@ -89,11 +92,11 @@ class UndoDrillIT {
         return process.start();
     }
 
-    private String run(String command) throws IOException {
+    private String run(String command, int exitCode) throws IOException {
         try (NodeProcess process = start(command)) {
             assertThat(process.awaitEnd(TestCluster.PATIENCE))
                     .as(process::output)
-                    .isZero();
+                    .isEqualTo(exitCode);
             return process.output();
         }
     }
