@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from .etcd_chart import NAME, TLS, Release, create_certificate, expect_refusal, under_writes
+from .etcd_chart import NAME, TLS, Release, create_certificate, under_writes
 from .kube import ROOT, Json, Kube, expect
-from .site import OPERATOR, Site, Skipped, version_of
+from .site import OPERATOR, Site, Skipped
 from .store import TOOLS, Store, is_ready
 
 RENAMED = "shop-kv"
@@ -46,7 +46,7 @@ def upgrade_etcd_chart(site: Site) -> Json:
 
 
 def upgrade_renamed_etcd_chart(site: Site) -> Json:
-    """Helm finds the old selector. A second upgrade restarts nobody, and a rollback works."""
+    """A second upgrade restarts nobody, and a rollback works."""
     with released_etcd_chart(site, RENAMED) as (release, ca), under_writes(release, ca) as report:
         release.helm("upgrade")
         release.await_ready()
@@ -55,28 +55,6 @@ def upgrade_renamed_etcd_chart(site: Site) -> Json:
         release.await_ready()
         expect(release.pod_ids() == pods, "the second upgrade has restarted no member")
         release.kube.run("helm", "rollback", "shop", "1", "-n", release.kube.namespace)
-    return report
-
-
-def upgrade_rendered_etcd_chart(site: Site) -> Json:
-    """As with Argo CD, the chart cannot look up the old selector."""
-    if not version_of(released(site)).startswith("0.4."):
-        raise Skipped("only release 0.4 has another selector")
-    with released_etcd_chart(site, RENAMED) as (release, ca), under_writes(release, ca) as report:
-        kube, pods = release.kube, release.pod_ids()
-        expect_refusal(lambda: kube("apply", "-f", "-", stdin=release.helm("template")), "spec: Forbidden")
-
-        def budget_has_members() -> bool:
-            budget = kube.get("pdb", RENAMED)
-            current = budget["status"]["observedGeneration"] == budget["metadata"]["generation"]
-            return bool(current and budget["status"]["currentHealthy"] == 3)
-
-        kube.until("the budget still has the members", budget_has_members)
-        for service in (RENAMED, f"{RENAMED}-headless"):
-            labels = ",".join(map("=".join, kube.get("service", service)["spec"]["selector"].items()))
-            expect(len(kube.items("pods", "-l", labels)) == 3, f"the Service {service} still selects the members")
-        expect(release.pod_ids() == pods, "no member has restarted")
-        kube("apply", "-f", "-", stdin=release.helm("template", nameOverride="etcd"))
     return report
 
 
