@@ -631,7 +631,7 @@ spec:
                 description: "A request to stop the etcd of bootstrap.follow, and to take over its Services. Removing it aborts the cut-over until etcd is retired."
                 properties:
                   assumeClientsWork:
-                    description: "Cut over although a member seems to reject etcd's clients, or has lower request limits than they have used. If the clients do fail, they can write to neither store."
+                    description: "Cut over although a member seems to reject etcd's clients, or has lower request limits than they have used, or although etcd's v2 API is in use or cannot be asked. Its keys are then left behind. If the clients do fail, they can write to neither store."
                     type: boolean
                   assumeFenced:
                     description: "Go live although no job watched the fence until etcd stopped. If somebody disarmed its alarm, its last writes are lost."

@@ -178,14 +178,13 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
 
     /** The metrics also show the clients of hidden keys. */
     private List<String> usesOfV2() {
-        V2Api v2 = V2Api.at(
-                running.stream()
-                        .map(member -> member.store().members().getFirst())
-                        .toList(),
-                patience);
+        if (running.isEmpty()) {
+            return List.of(); // a stopped etcd has no clients, and --assume-stopped vouches for it
+        }
+        V2Api v2 = V2Api.atEach(running, patience);
         return switch (v2.use()) {
             case NONE -> List.of();
-            case CERTAIN -> List.of(v2.text());
+            case CERTAIN, UNKNOWN -> List.of(v2.text());
             case POSSIBLE -> {
                 warn(v2.text());
                 yield settings.assumesNoClients()

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 public record StoreComparison(long revision, KeyComparison.@Nullable Result keys, List<String> differences) {
     /**
      * Compares revisions, keys, leases, users and roles, or with {@code at} only the keys at that revision. Keys of the source's v2
-     * API are a difference in both cases.
+     * API are a difference in both cases, unless {@code skipsV2}.
      */
-    public static StoreComparison of(Store source, Store target, @Nullable Long at, Consumer<String> warnings)
+    public static StoreComparison of(Store source, Store target, @Nullable Long at, boolean skipsV2, Consumer<String> warnings)
             throws InterruptedException {
         ResponseHeader theirs = source.header();
         ResponseHeader ours = target.header();
@@ -42,11 +42,13 @@ public record StoreComparison(long revision, KeyComparison.@Nullable Result keys
             Unversioned.read(source).compareWith(Unversioned.read(target), found);
         }
         List<String> differences = new ArrayList<>(found.lines());
-        V2Api v2 = V2Api.at(source.members(), source.access().timeout());
-        if (v2.use() == V2Api.Use.CERTAIN) {
-            differences.add(v2.text());
-        } else {
-            v2.warning().ifPresent(warnings);
+        if (!skipsV2) {
+            V2Api v2 = V2Api.at(source.members(), source.access().timeout());
+            switch (v2.use()) {
+                case CERTAIN -> differences.add(v2.text());
+                case UNKNOWN -> throw new FollowException(Kind.FAILED, v2.text() + ". To compare the rest, add --skip-v2");
+                case POSSIBLE, NONE -> v2.warning().ifPresent(warnings);
+            }
         }
         try {
             KeyComparison.Result keys = KeyComparison.run(Pages.of(source), Pages.of(target), revision, Pace.NONE);

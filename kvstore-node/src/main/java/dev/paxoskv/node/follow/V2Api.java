@@ -4,6 +4,7 @@ import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.StatusRequest;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
+import dev.paxoskv.node.follow.EtcdMembers.Running;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What an etcd shows of its v2 API. Those keys are in no snapshot and pass the fence, and PaxosKV does not serve their clients.
@@ -30,16 +32,32 @@ public record V2Api(Use use, String text) {
     public enum Use {
         /** It has keys, or users of its own. */
         CERTAIN,
-        /** It lists no key, or cannot be asked. */
+        /** It cannot be asked, which counts as a failed check. */
+        UNKNOWN,
+        /** It lists no key. */
         POSSIBLE,
         NONE
     }
 
-    /** Asks each member that answers, because the flag {@code --enable-v2} can differ between them. */
+    /** Asks each member that tells its release, because the flag {@code --enable-v2} can differ between them. */
     public static V2Api at(List<StoreMember> members, Duration timeout) {
-        return Parallel.map(members.stream(), member -> at(member, timeout)).stream()
-                .min(Comparator.comparing(V2Api::use))
-                .orElse(ABSENT);
+        return mostCertain(Parallel.map(
+                        members.stream(),
+                        member -> releaseOf(member, timeout).map(release -> at(member, release, timeout)))
+                .stream()
+                .flatMap(Optional::stream));
+    }
+
+    /** The same for members whose release is known, so that none of them may stay silent. */
+    static V2Api atEach(List<Running> members, Duration timeout) {
+        return mostCertain(Parallel.map(
+                members.stream(),
+                member -> at(member.store().members().getFirst(), member.status().getVersion(), timeout))
+                .stream());
+    }
+
+    private static V2Api mostCertain(Stream<V2Api> findings) {
+        return findings.min(Comparator.comparing(V2Api::use)).orElseGet(() -> unknown("etcd", "no member answers"));
     }
 
     /** For the commands that change nothing in etcd. */
@@ -47,25 +65,24 @@ public record V2Api(Use use, String text) {
         return use == Use.NONE ? Optional.empty() : Optional.of("warning: " + text);
     }
 
-    private static V2Api at(StoreMember member, Duration timeout) {
-        if (!mayServe(member, timeout)) {
+    private static V2Api at(StoreMember member, String release, Duration timeout) {
+        if (!RELEASES.matcher(release).matches()) {
             return ABSENT;
         }
         URI root = member.address().resolve("/v2/keys/");
         try (EtcdPages pages = new EtcdPages(member)) {
             return of(root, pages.get(root, timeout));
         } catch (IOException failed) {
-            return unknown(root, String.valueOf(failed.getMessage()));
+            return unknown(root.toString(), String.valueOf(failed.getMessage()));
         }
     }
 
-    private static boolean mayServe(StoreMember member, Duration timeout) {
+    private static Optional<String> releaseOf(StoreMember member, Duration timeout) {
         try {
-            String release = member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), timeout)
-                    .getVersion();
-            return RELEASES.matcher(release).matches();
+            return Optional.of(member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), timeout)
+                    .getVersion());
         } catch (StoreFailure _) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -78,7 +95,7 @@ public record V2Api(Use use, String text) {
             return used("requires a login for its v2 API at " + root);
         }
         if (status != 200) {
-            return unknown(root, "status " + status);
+            return unknown(root.toString(), "status " + status);
         }
         return page.body().contains("\"nodes\":[")
                 ? used("has keys in its v2 API, which " + root + "?recursive=true lists")
@@ -95,7 +112,10 @@ public record V2Api(Use use, String text) {
                         + " --enable-v2");
     }
 
-    private static V2Api unknown(URI root, String cause) {
-        return new V2Api(Use.POSSIBLE, "cannot ask " + root + " for keys of etcd's v2 API: " + cause + ". " + LOSS);
+    private static V2Api unknown(String asked, String cause) {
+        return new V2Api(
+                Use.UNKNOWN,
+                "cannot ask " + asked + " for keys of etcd's v2 API: " + cause + ". " + LOSS
+                        + ". Only an etcd with --enable-v2 serves it");
     }
 }

@@ -33,7 +33,7 @@ class V2ApiTest {
             3.5.16 | 200 | KEYS                                 | CERTAIN  | has keys in its v2 API
             3.5.16 | 401 | {"errorCode":110}                    | CERTAIN  | requires a login
             3.5.16 | 200 | {"action":"get","node":{"dir":true}} | POSSIBLE | hides those
-            3.5.16 | 500 | Not capable                          | POSSIBLE | status 500
+            3.5.16 | 500 | Not capable                          | UNKNOWN  | status 500
             3.5.16 | 404 | 404 page not found                   | NONE     | ''
             3.7.4  | 401 | of a proxy                           | NONE     | ''
             """)
@@ -54,6 +54,14 @@ class V2ApiTest {
                 .contains("has keys", serving + "/v2/keys/");
     }
 
+    @Test
+    void aSilentMemberIsSkippedOnlyIfAnotherAnswers() {
+        URI silent = member("", 404, "");
+
+        assertThat(find(silent).use()).isEqualTo(V2Api.Use.UNKNOWN);
+        assertThat(find(silent, member("3.5.16", 404, "")).use()).isEqualTo(V2Api.Use.NONE);
+    }
+
     private static V2Api find(URI... members) {
         StoreAccess access = new StoreAccess("--", () -> new ClientTls(null, null), null, null, TIMEOUT);
         try (Store store = new Store(List.of(members), access)) {
@@ -61,6 +69,7 @@ class V2ApiTest {
         }
     }
 
+    /** Without a release, the member refuses the call for its status. */
     private static URI member(String release, int status, String page) {
         byte[] answer = StatusResponse.newBuilder().setVersion(release).build().toByteArray();
         Buffer message =
@@ -72,7 +81,7 @@ class V2ApiTest {
                     } else {
                         request.response()
                                 .putHeader("content-type", "application/grpc")
-                                .putTrailer("grpc-status", "0")
+                                .putTrailer("grpc-status", release.isEmpty() ? "7" : "0")
                                 .end(message);
                     }
                 }));

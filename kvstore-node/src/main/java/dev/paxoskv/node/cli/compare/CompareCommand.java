@@ -54,6 +54,9 @@ public final class CompareCommand extends ClientCommand {
                     + " the migration.")
     private @Nullable Long at;
 
+    @Option(names = "--skip-v2", description = "Do not ask etcd for keys of its v2 API.")
+    private boolean skipsV2;
+
     public CompareCommand(Console console) {
         super(console);
     }
@@ -65,7 +68,7 @@ public final class CompareCommand extends ClientCommand {
         }
         try (Store source = sourceOptions.connect(console, endpoints.timeout());
                 Store target = Stores.of(endpoints)) {
-            StoreComparison result = StoreComparison.of(source, target, at, console.err()::println);
+            StoreComparison result = StoreComparison.of(source, target, at, skipsV2, console.err()::println);
             print(result);
             return result.differences().isEmpty() ? ExitCode.OK : ExitCode.CONFLICT;
         }

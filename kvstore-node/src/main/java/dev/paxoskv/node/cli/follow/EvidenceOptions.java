@@ -72,8 +72,8 @@ final class EvidenceOptions {
     @Option(
             names = "--assume-clients-work",
             description = "Cut over although a node cannot be tried, rejects a client like etcd's, or has lower request"
-                    + " limits than etcd's clients have used, or although etcd's v2 API is in use, whose keys are then"
-                    + " left behind. If the clients do fail, they can write to neither store.")
+                    + " limits than etcd's clients have used, or although etcd's v2 API is in use or cannot be"
+                    + " asked. Its keys are then left behind. If the clients do fail, they can write to neither store.")
     private boolean assumesClientsWork;
 
     @Option(
