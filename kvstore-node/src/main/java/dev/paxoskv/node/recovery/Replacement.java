@@ -81,8 +81,17 @@ final class Replacement {
             return founded;
         } finally {
             if (!built) {
-                held.abandonReplacement();
+                giveUp(held);
             }
+        }
+    }
+
+    /** Frees the space. A directory without data stays unfinished, or a node would found an empty cluster in it. */
+    private static void giveUp(HeldDirectory held) {
+        if (held.content() == HeldDirectory.Content.UNFINISHED) {
+            held.beginReplacement();
+        } else {
+            held.abandonReplacement();
         }
     }
 }

@@ -91,8 +91,9 @@ public final class Restore {
         Optional<AlreadyCreated> done = there.filter(data -> data.isOf(cluster));
         if (done.isEmpty()) {
             requireNoData(held, directory, there);
+        } else {
+            held.abandonReplacement();
         }
-        held.abandonReplacement();
         return done;
     }
 

@@ -121,6 +121,8 @@ class RestoreTest {
             assertThatThrownBy(() -> restore(Arrays.copyOf(damaged, damaged.length / 2), to))
                     .isInstanceOf(SnapshotException.class)
                     .hasMessageContaining("truncated");
+            assertThat(Restore.earlier(Cluster.ENGINE, to, NEW)).isEmpty();
+            assertThatThrownBy(() -> new SingleNode(to)).hasMessageContaining("one that failed");
             restore(backup.file(), to);
             try (SingleNode node = new SingleNode(to)) {
                 assertSame(node.read(), backup.view());
@@ -138,7 +140,7 @@ class RestoreTest {
             assertThatThrownBy(() -> restore(backup.file(), to))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("No space left");
-            assertThat(volume.mountPoint()).isDirectoryNotContaining(file -> !file.endsWith("LOCK"));
+            assertThat(volume.mountPoint().resolve("new-data.building")).isEmptyDirectory();
         }
     }
 

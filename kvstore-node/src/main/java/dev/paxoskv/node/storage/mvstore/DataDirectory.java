@@ -156,8 +156,9 @@ final class DataDirectory {
             return;
         }
         if (names.stream().anyMatch(OFFLINE_WORK::contains)) {
-            throw new StorageException(disk.path("") + " has data of an interrupted command."
-                    + " Run that command again: 'paxoskv snapshot restore' or 'paxoskv recover'.");
+            throw new StorageException(disk.path("") + " has data of an interrupted command, or of one that failed."
+                    + " Run that command again: 'paxoskv snapshot restore' or 'paxoskv recover'."
+                    + " To start without that data, choose an empty directory.");
         }
         if (names.stream().anyMatch(name -> name.startsWith("journal") || name.equals(NewestChunk.FILE))) {
             throw Damage.in(disk.path(StoreFile.NAME), "it is missing, but other files of this member exist", null);
