@@ -229,10 +229,20 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
 
     /** Returns a client URL of each node, and reports the nodes that have none that works before the switch. */
     private List<URI> reachableNodes(Consumer<String> unreachable) {
-        List<URI> nodes = new ArrayList<>();
-        for (Member node : target.store()
+        List<Member> listed = target.store()
                 .call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
-                .getMembersList()) {
+                .getMembersList();
+        if (!settings.assumesClientsWork()) {
+            NewNames.inDns(this::pause)
+                    .await(
+                            listed.stream()
+                                    .map(node -> EtcdMembers.urls(node.getClientURLsList())
+                                            .toList())
+                                    .toList(),
+                            progress);
+        }
+        List<URI> nodes = new ArrayList<>();
+        for (Member node : listed) {
             EtcdMembers.urls(node.getClientURLsList())
                     .filter(url -> Port.at(url, patience) == Port.OPEN && !leadsToEtcd(url))
                     .findFirst()
@@ -413,10 +423,14 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
                 "etcd is down; checking for " + Times.span(settings.stop().lasting()) + " that nothing restarts it");
         long end = System.nanoTime() + settings.stop().lasting().toNanos();
         while (System.nanoTime() - end < 0) {
-            TimeLimit.sleep(ROUND);
-            signal.check();
+            pause();
             check.run();
         }
+    }
+
+    private void pause() {
+        TimeLimit.sleep(ROUND);
+        signal.check();
     }
 
     /** Fails if etcd serves again after a complete cut-over. Without a leader, it renews no lease. */
