@@ -14,6 +14,9 @@ final class CLibrary {
     static native int isatty(int descriptor);
 
     @CFunction
+    static native int dup2(int descriptor, int copy);
+
+    @CFunction
     static native int mallopt(int option, int value);
 
     /** Returns freed memory to the system. */

@@ -3,6 +3,9 @@ package dev.paxoskv.node.executable;
 import dev.paxoskv.node.memory.ContainerLimits;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -38,6 +41,7 @@ public final class NativeLauncher {
      * @throws IllegalArgumentException if a variable has an invalid value
      */
     public static void prepare(String command) {
+        keepClosedOutputClosed();
         Map<String, String> environment = System.getenv();
         int processors = ContainerLimits.processorsOfProcess();
         LaunchOptions options = new LaunchOptions(
@@ -72,6 +76,15 @@ public final class NativeLauncher {
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         SystemAuthorities.trust(environment);
         Logger.getLogger("").setLevel(Level.INFO); // or gRPC creates a log record for each frame
+    }
+
+    /** The first file that Java closes would turn a closed descriptor into /dev/null, which takes a backup without an error. */
+    private static void keepClosedOutputClosed() {
+        if (CLibrary.dup2(CLibrary.STDOUT, CLibrary.STDOUT) < 0) {
+            PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+            closed.close();
+            System.setOut(closed);
+        }
     }
 
     /** The file may be left from an earlier container of the pod. */

@@ -61,6 +61,11 @@ class ClosedPipeTest {
         assertEnds(run(FULL, "", "keys"), "cannot write the output");
     }
 
+    @Test
+    void aClosedDescriptorIsReported() {
+        assertEnds(run("exec >&-", "", "keys"), "cannot write the output");
+    }
+
     /** The reader of this pipe is still there, so it would take a part of the value for the whole. */
     @Test
     void aFullPipeThatDoesNotBlockIsReported() {

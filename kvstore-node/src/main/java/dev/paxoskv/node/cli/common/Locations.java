@@ -30,9 +30,9 @@ public final class Locations {
                 .registerConverter(TextInput.class, text -> new TextInput(console, text))
                 .registerConverter(SnapshotLocation.class, text -> snapshot(console, text))
                 .registerConverter(ArchiveLocation.class, text -> archive(console, text))
-                .registerConverter(OutputFile.class, text -> new OutputFile(console, file(console, text)))
+                .registerConverter(OutputFile.class, text -> new OutputFile(console, file(console, noDirectory(text))))
                 .registerConverter(
-                        OutputFile.OrObject.class, text -> new OutputFile.OrObject(console, snapshot(console, text)));
+                        OutputFile.OrObject.class, text -> new OutputFile.OrObject(console, snapshot(console, noDirectory(text))));
     }
 
     /** A directory, or a file that is read or written more than once. */
@@ -41,6 +41,14 @@ public final class Locations {
             throw invalid(text, "a local path; this argument cannot be a URL or a standard stream");
         }
         return Path.of(text);
+    }
+
+    /** {@link Path} drops a slash at the end, so the name of a missing directory would become that of a file. */
+    private static String noDirectory(String text) {
+        if (text.endsWith("/") && !isUrl(text)) {
+            throw invalid(text, "a file, but this is a directory; name a file in it");
+        }
+        return text;
     }
 
     /** A file, or {@code -}. */

@@ -289,6 +289,8 @@ class FileArgumentsTest {
             snapshot export ~/snapshot --format etcd --to az://b/k | s3://BUCKET/KEY
             archive run git+ssh://host/path                        | s3://BUCKET/PREFIX
             export s3://b/k                                        | expected a file
+            snapshot save ~/missing/                               | name a file in it
+            export ~/missing/                                      | name a file in it
             snapshot keygen s3://b/k                               | expected a file
             snapshot save ~/new --result-file gs://b/k             | expected a file
             snapshot status ~/snapshot --work-dir gs://b/k         | expected a local path
