@@ -117,19 +117,20 @@ public final class Json implements ObjectMapperCustomizer {
             return tokens == MAX_TOKENS || text.length() <= MAX_TOKENS
                     ? Own.MAPPER.readTree(text)
                     : Own.MAPPER.reader().with(factory(tokens)).readTree(text);
+        } catch (StreamConstraintsException _) {
+            throw Problem.invalid("the body exceeds the limits for JSON: it has more than " + MAX_DEPTH + " levels or "
+                    + tokens + " elements, or a name or number is too long");
         } catch (JsonProcessingException malformed) {
             JsonLocation at = malformed.getLocation();
             String position = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-            throw Problem.invalid("the body is not valid JSON" + position + ": " + cause(malformed, tokens));
+            throw Problem.invalid("the body is not valid JSON" + position + ": " + cause(malformed));
         }
     }
 
-    private static String cause(JsonProcessingException malformed, int tokens) {
+    private static String cause(JsonProcessingException malformed) {
         return switch (malformed) {
             case JsonEOFException _ -> "it is incomplete";
             case MismatchedInputException _ -> "more text follows the first value";
-            case StreamConstraintsException _ ->
-                "it has more than " + MAX_DEPTH + " levels or " + tokens + " elements, or a name or number is too long";
             default -> INTERNALS.split(malformed.getOriginalMessage(), 2)[0];
         };
     }

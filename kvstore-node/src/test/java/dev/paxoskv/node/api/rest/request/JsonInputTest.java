@@ -92,7 +92,7 @@ class JsonInputTest {
             })
     void errorsNameNothingOfTheParser(String body) {
         assertThat(rejection(() -> value(body.getBytes(UTF_8))))
-                .startsWith("the body is not valid JSON")
+                .startsWith(body.startsWith("[") ? "the body exceeds the limits" : "the body is not valid JSON")
                 .doesNotContain("`", "Feature", "jackson", "Source", "Exception", "Constraints");
     }
 
