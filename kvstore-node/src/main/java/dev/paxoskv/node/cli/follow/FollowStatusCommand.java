@@ -22,7 +22,8 @@ import picocli.CommandLine.Command;
         name = "status",
         description = "Show the state, the lag, the last comparison, and what prevents a cut-over.",
         footer = """
-                The command exits with 1 if an obstacle prevents the cut-over.
+                The command exits with 1 if it shows an obstacle. It does not ask etcd, so only \
+                'paxoskv follow cutover --dry-run' makes all checks.
 
                 JSON fields: state, complete, disarmed, attempt, revision, final_revision, history_millis, \
                 obstacles, warnings. After the first report of 'paxoskv follow run', there are also \
