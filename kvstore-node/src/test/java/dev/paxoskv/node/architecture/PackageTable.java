@@ -217,6 +217,7 @@ final class PackageTable {
             entry(
                     "api.rest",
                     Set.of(
+                            "memory",
                             "scope",
                             "revert",
                             "insight",
@@ -394,6 +395,7 @@ final class PackageTable {
                             "config",
                             "input",
                             "service.auth",
+                            "archive.s3",
                             "archive.encryption",
                             "proxy",
                             "cli")),

@@ -28,6 +28,9 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
@@ -93,9 +96,11 @@ public final class Bucket implements AutoCloseable {
 
     private static S3Client client(
             BucketOptions options, boolean pathStyle, BucketCredentials credentials, Map<String, String> environment) {
+        ProfileFile profiles = ProfileFiles.read();
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(new BucketHttp(options.authorities(), environment))
-                .overrideConfiguration(settings -> settings.addExecutionInterceptor(new CutHeaders())
+                .overrideConfiguration(settings -> settings.defaultProfileFile(profiles)
+                        .addExecutionInterceptor(new CutHeaders())
                         .addExecutionInterceptor(new DeniedOperation()))
                 .credentialsProvider(credentials)
                 .forcePathStyle(pathStyle)
@@ -106,14 +111,18 @@ public final class Bucket implements AutoCloseable {
         if (options.endpoint() != null) {
             builder.endpointOverride(options.endpoint());
         }
-        if (options.region() != null) {
-            builder.region(options.region());
-        }
         try {
-            return builder.build();
+            builder.region(Objects.requireNonNullElseGet(options.region(), () -> defaultRegion(profiles)));
+            return ProfileFiles.whileHidden(builder::build);
         } catch (SdkException e) {
             throw LocationException.ofSetting("cannot use S3: " + e.getMessage());
         }
+    }
+
+    private static Region defaultRegion(ProfileFile profiles) {
+        return ProfileFiles.whileVisible(DefaultAwsRegionProviderChain.builder()
+                .profileFile(() -> profiles)
+                .build()::getRegion);
     }
 
     /** Trusts the CAs of a file in addition to those of the Java runtime. */

@@ -17,7 +17,7 @@ final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
     @Override
     public AwsCredentials resolveCredentials() {
         try {
-            return provider().resolveCredentials();
+            return ProfileFiles.whileVisible(provider()::resolveCredentials);
         } catch (RuntimeException missing) { // for example, while a file is being replaced
             forget();
             String reason = String.valueOf(missing.getMessage());
@@ -27,7 +27,9 @@ final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
 
     private synchronized DefaultCredentialsProvider provider() {
         if (found == null) {
-            found = DefaultCredentialsProvider.builder().build();
+            found = DefaultCredentialsProvider.builder()
+                    .profileFile(ProfileFiles::read)
+                    .build();
         }
         return found;
     }

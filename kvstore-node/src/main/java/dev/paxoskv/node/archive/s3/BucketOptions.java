@@ -44,13 +44,11 @@ record BucketOptions(
 
     /** Returns the options of this process. */
     static BucketOptions current() {
-        ProfileFile profiles;
-        try {
-            profiles = ProfileFile.defaultProfileFile();
-        } catch (IllegalArgumentException | IllegalStateException invalid) {
-            throw usage("the AWS config file or credentials file is invalid: " + invalid.getMessage());
+        Sources sources = new Sources(System.getProperties(), System.getenv(), ProfileFiles.read());
+        if (sources.logsIn()) {
+            ProfileFiles.requireReadableForLogin();
         }
-        return of(System.getProperties(), System.getenv(), profiles);
+        return of(sources.properties(), sources.environment(), sources.profiles());
     }
 
     /** A system property takes precedence over a variable, and a variable over the profile. */
@@ -126,6 +124,15 @@ record BucketOptions(
         Optional<String> profile(String property) {
             String name = setting("aws.profile", "AWS_PROFILE").orElse("default");
             return given(profiles.profile(name).flatMap(profile -> profile.property(property)));
+        }
+
+        /** Whether the SDK gets its credentials from STS or SSO. */
+        boolean logsIn() {
+            return setting("aws.accessKeyId", "AWS_ACCESS_KEY_ID").isEmpty()
+                    && setting("aws.roleArn", "AWS_ROLE_ARN")
+                            .or(() -> profile("role_arn"))
+                            .or(() -> profile("sso_role_name"))
+                            .isPresent();
         }
 
         Optional<String> endpointOfProfile() {

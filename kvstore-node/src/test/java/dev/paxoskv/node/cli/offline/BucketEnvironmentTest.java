@@ -11,6 +11,7 @@ import dev.paxoskv.node.proxy.TunnelProxy;
 import dev.paxoskv.node.tls.TestCertificates;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the variables for proxies and credentials, in a process that can resolve only {@code localhost}. */
 @Tag("ci")
@@ -110,6 +113,32 @@ class BucketEnvironmentTest {
                 .contains("the proxy " + proxy.address() + " of HTTPS_PROXY", "407")
                 .doesNotContain("hunter2");
         assertThat(proxy.wrongLogins).as("one for each attempt of the SDK").hasSizeBetween(1, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void profilesMayHaveAByteOrderMark(String encoding) throws IOException {
+        variables.keySet().removeAll(List.of("AWS_ENDPOINT_URL", "AWS_ROLE_ARN", "AWS_WEB_IDENTITY_TOKEN_FILE"));
+        saveWithMark("config", encoding, "endpoint_url = " + bucket.url());
+        saveWithMark("credentials", encoding, "aws_access_key_id = marked\r\naws_secret_access_key = key");
+
+        CommandLineRun run = status();
+
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
+        assertThat(bucket.keys).containsExactly("marked");
+    }
+
+    @Test
+    void aRoleThatTheSdkCannotAssumeIsNotReplacedByAnotherIdentity() throws IOException {
+        saveWithMark("config", "UTF-8", "region = eu-west-3");
+
+        assertThat(status().errors()).contains("cannot log in with a role", "without a byte order mark");
+        assertThat(bucket.keys).isEmpty();
+    }
+
+    private void saveWithMark(String name, String encoding, String settings) throws IOException {
+        String text = "\ufeff[default]\r\n" + settings + "\r\n";
+        Files.writeString(directory.resolve(name), text, Charset.forName(encoding));
     }
 
     @Test
