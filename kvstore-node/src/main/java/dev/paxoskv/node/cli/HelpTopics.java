@@ -32,8 +32,9 @@ final class HelpTopics {
             - An object that the API server has encrypted appears as a comment that names the provider and the \
             encryption key.
             - A damaged object appears as a comment that says so. So does an object with more than 250,000 values, \
-            200 levels or 16 MiB of YAML.
-            - If more than 2,000 lines of an object differ, 'diff' prints both versions in full.
+            200 levels or 16 MiB of YAML, or in 'diff' with more than 98,000 values or 6 MiB.
+            - If more than 2,000 lines of an object differ, 'diff' prints both versions in full. It compares no \
+            value with more than 200,000 lines or 6 MiB of YAML, and says so.
 
             Examples:
               paxoskv get /registry/deployments/shop/web --decode

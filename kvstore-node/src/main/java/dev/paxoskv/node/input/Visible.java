@@ -3,9 +3,12 @@ package dev.paxoskv.node.input;
 import dev.paxoskv.client.model.Bytes;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.function.Consumer;
 
 /** Escapes the characters that control a terminal, or that hide or reorder text. The web console escapes the same ones. */
 public final class Visible {
+    private static final int PIECE_CHARS = 8 << 10;
+
     private Visible() {}
 
     public static boolean isHidden(int codePoint) {
@@ -38,10 +41,26 @@ public final class Visible {
 
     /** Returns a key or value as one unambiguous line. Bytes that are not UTF-8 are encoded in base64. */
     public static String stored(byte[] bytes) {
+        StringBuilder shown = new StringBuilder();
+        stored(bytes, shown::append);
+        return shown.toString();
+    }
+
+    /** Passes the same line on in pieces, because it can have six times as many characters as the value has bytes. */
+    public static void stored(byte[] bytes, Consumer<String> pieces) {
         Bytes stored = Bytes.of(bytes);
-        return stored.isText()
-                ? stored(stored.text())
-                : "\\base64:" + Base64.getEncoder().encodeToString(bytes);
+        if (!stored.isText()) {
+            pieces.accept("\\base64:" + Base64.getEncoder().encodeToString(bytes));
+            return;
+        }
+        String text = stored.text();
+        int start = 0;
+        while (start < text.length()) {
+            int end = Math.min(text.length(), start + PIECE_CHARS);
+            end += Character.isHighSurrogate(text.charAt(end - 1)) ? 1 : 0;
+            pieces.accept(stored(text.substring(start, end)));
+            start = end;
+        }
     }
 
     /** Like {@link #line}, and also escapes backslashes. */

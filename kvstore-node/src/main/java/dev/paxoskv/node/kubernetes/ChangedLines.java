@@ -14,12 +14,22 @@ public final class ChangedLines {
     /** The time and memory of Myers' algorithm grow with the square of the number of lines that differ. */
     static final int MAX_EDITS = 2000;
 
+    /** The limit for each text, because a comparison holds several objects for each line. */
+    static final int MAX_LINES = 200_000;
+
+    /** Stands for the lines of a change that exceeds a limit. */
+    public static final String TOO_LARGE =
+            " # the values are too large to compare; print each with 'paxoskv get --decode --revision'\n";
+
     private ChangedLines() {}
 
     /** Returns lines that each have a line end. Beyond {@link #MAX_EDITS}, all lines count as replaced. */
     public static String between(String before, String after) {
         if (before.equals(after)) {
             return before.startsWith("#") ? " " + before : " # only the lease, managedFields or encoding differ\n";
+        }
+        if (before.lines().count() > MAX_LINES || after.lines().count() > MAX_LINES) {
+            return TOO_LARGE;
         }
         List<String> old = before.lines().toList();
         List<String> current = after.lines().toList();

@@ -2,10 +2,13 @@ package dev.paxoskv.node.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.input.Visible;
+import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -28,38 +31,52 @@ public final class YamlWriter {
                     name -> ProtobufDecoder.isNumber(name) ? name.length() : 0)
             .thenComparing(Comparator.naturalOrder());
 
-    private final StringBuilder out = new StringBuilder();
-    private final int maxChars;
-    private final Comparator<String> order;
+    private static final int PIECE_CHARS = 8 << 10;
 
-    private YamlWriter(int maxChars, Comparator<String> order) {
-        this.maxChars = maxChars;
+    private final StringBuilder piece = new StringBuilder();
+    private final Consumer<String> out;
+    private final Comparator<String> order;
+    private long charsLeft;
+
+    private YamlWriter(Consumer<String> out, long maxChars, Comparator<String> order) {
+        this.out = out;
         this.order = order;
+        charsLeft = maxChars;
     }
 
     /** Returns lines that each have a line end. The result is empty if they would have more than {@code maxChars}. */
     public static Optional<String> write(JsonNode tree, int maxChars) {
-        return write(tree, new YamlWriter(maxChars, ORDER));
-    }
-
-    /** Returns the lines of a tree whose size is limited already, with the fields in their own order. */
-    public static String writeUnsorted(JsonNode tree) {
-        return write(tree, new YamlWriter(Integer.MAX_VALUE, (_, _) -> 0)).orElseThrow();
-    }
-
-    private static Optional<String> write(JsonNode tree, YamlWriter writer) {
+        StringJoiner text = new StringJoiner("");
         try {
-            writer.value(tree, 0);
-            return Optional.of(writer.out.toString());
+            new YamlWriter(text::add, maxChars, ORDER).document(tree);
+            return Optional.of(text.toString());
         } catch (Budget.ExceededException _) {
             return Optional.empty();
         }
+    }
+
+    /** Prints the same lines in pieces, so that they need not fit into the heap. */
+    public static void print(JsonNode tree, PrintStream out) {
+        new YamlWriter(out::print, Long.MAX_VALUE, ORDER).document(tree);
+    }
+
+    /** The same with the fields in their own order. */
+    public static void printUnsorted(JsonNode tree, PrintStream out) {
+        new YamlWriter(out::print, Long.MAX_VALUE, (_, _) -> 0).document(tree);
+    }
+
+    private void document(JsonNode tree) {
+        value(tree, 0);
+        flush();
     }
 
     /** Continues the current line with a value. Its further lines start at the column {@code indent}. */
     private void value(JsonNode node, int indent) {
         if (node.isTextual() && isBlock(node.asText())) {
             block(node.asText(), Math.max(indent, 2));
+        } else if (node.isTextual()) {
+            string(node.asText(), this::append);
+            append("\n");
         } else if (node.isEmpty()) {
             append(scalar(node) + "\n");
         } else if (node.isArray()) {
@@ -80,11 +97,19 @@ public final class YamlWriter {
     }
 
     private void field(String name, JsonNode value, int indent) {
-        String key = string(name);
-        append(key.length() > MAX_SIMPLE_KEY ? "? " + key + "\n" + " ".repeat(indent) + ":" : key + ":");
+        boolean isLong = name.length() > MAX_SIMPLE_KEY || lengthOf(name) > MAX_SIMPLE_KEY;
+        append(isLong ? "? " : "");
+        string(name, this::append);
+        append(isLong ? "\n" + " ".repeat(indent) + ":" : ":");
         int inner = value.isArray() ? indent : indent + 2;
         append(value.isEmpty() ? " " : "\n" + " ".repeat(inner));
         value(value, inner);
+    }
+
+    private static int lengthOf(String name) {
+        StringBuilder key = new StringBuilder();
+        string(name, key::append);
+        return key.length();
     }
 
     private void block(String text, int indent) {
@@ -103,27 +128,24 @@ public final class YamlWriter {
         if (node.isContainerNode()) {
             return node.isArray() ? "[]" : "{}";
         }
-        return node.isTextual() ? string(node.asText()) : (node.isBinary() ? "!!binary " : "") + node.asText();
+        return (node.isBinary() ? "!!binary " : "") + node.asText();
     }
 
-    private static String string(String text) {
+    private static void string(String text, Consumer<String> out) {
         if (text.isEmpty()
                 || text.codePoints().anyMatch(YamlWriter::needsEscape)
                 || OTHER_TYPE.matcher(text).matches()) {
-            return doubleQuoted(text);
+            out.accept("\"");
+            text.codePoints().forEach(point -> out.accept(escaped(point)));
+            out.accept("\"");
+            return;
         }
         boolean isPlain = INDICATORS.indexOf(text.charAt(0)) < 0
                 && !text.endsWith(" ")
                 && !text.endsWith(":")
                 && !text.contains(": ")
                 && !text.contains(" #");
-        return isPlain ? text : "'" + text.replace("'", "''") + "'";
-    }
-
-    private static String doubleQuoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        text.codePoints().forEach(point -> quoted.append(escaped(point)));
-        return quoted.append('"').toString();
+        out.accept(isPlain ? text : "'" + text.replace("'", "''") + "'");
     }
 
     private static String escaped(int point) {
@@ -151,9 +173,20 @@ public final class YamlWriter {
     }
 
     private void append(String text) {
-        if (text.length() > maxChars - out.length()) {
+        charsLeft -= text.length();
+        if (charsLeft < 0) {
             throw new Budget.ExceededException();
         }
-        out.append(text);
+        if (piece.length() + text.length() <= PIECE_CHARS) {
+            piece.append(text);
+        } else {
+            flush();
+            out.accept(text);
+        }
+    }
+
+    private void flush() {
+        out.accept(piece.toString());
+        piece.setLength(0);
     }
 }

@@ -121,6 +121,15 @@ class ObjectViewTest {
                 .contains("\n+same\n");
     }
 
+    @Test
+    void tooManyLinesAreNotCompared() {
+        String most = "a\n".repeat(ChangedLines.MAX_LINES);
+
+        assertThat(ChangedLines.between("", most)).startsWith("+a\n");
+        assertThat(ChangedLines.between("", most + "a\n")).isEqualTo(ChangedLines.TOO_LARGE);
+        assertThat(ChangedLines.between(most + "a\n", "")).isEqualTo(ChangedLines.TOO_LARGE);
+    }
+
     private static String lines(String prefix, int count) {
         return IntStream.range(0, count).mapToObj(i -> prefix + i).collect(Collectors.joining("\n", "same\n", "\n"));
     }

@@ -26,6 +26,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -158,11 +159,7 @@ final class ArchiveLogCommand implements Callable<Integer> {
             ObjectNode json = json(change);
             String line = line(change.millis(), json, OneLine.of(change.key()));
             boolean withValue = output.isWide() && !change.version().isTombstone();
-            output.print(
-                    console,
-                    withValue ? line + "\t" + OneLine.of(change.version().value()) : line,
-                    line,
-                    () -> json);
+            output.printWithValues(console, line, withValue ? List.of(change.version().value()) : List.of(), () -> json);
             return !console.out().checkError();
         }
 

@@ -12,7 +12,6 @@ import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.kubernetes.ChangedLines;
 import dev.paxoskv.node.kubernetes.ObjectView;
 import dev.paxoskv.node.kubernetes.YamlWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +22,9 @@ import picocli.CommandLine.Option;
 public final class DecodeOptions {
     /** Has room for the largest value in base64, and fits several times into the heap of a client command. */
     private static final int MAX_YAML_BYTES = 16 << 20;
+
+    /** The same for each side of a change, whose comparison copies both several times. */
+    private static final int MAX_COMPARED_BYTES = 6 << 20;
 
     @Option(
             names = "--decode",
@@ -51,11 +53,19 @@ public final class DecodeOptions {
      * @param json the result for programs, in which this method replaces the value
      */
     public void print(Console console, Output output, String heading, byte @Nullable [] value, ObjectNode json) {
-        String yaml = value == null
-                ? ""
-                : decode(output, List.of(value), List.of(json)).getFirst();
-        String text = (heading.isEmpty() ? "" : "---\n# " + heading + "\n") + yaml;
-        print(console, output, text, json);
+        Optional<ObjectView> view =
+                value == null ? Optional.empty() : viewsOf(List.of(value), MAX_YAML_BYTES).getFirst();
+        if (!output.isText()) {
+            view.ifPresent(object -> replaceValue(output, json, object));
+            printData(console, output, json);
+            return;
+        }
+        console.out().print(heading.isEmpty() ? "" : "---\n# " + heading + "\n");
+        if (view.isPresent()) {
+            console.out().print(view.get().yaml());
+        } else if (value != null) {
+            YamlWriter.print(scalar(value), console.out());
+        }
     }
 
     /**
@@ -70,59 +80,63 @@ public final class DecodeOptions {
             byte @Nullable [] before,
             byte @Nullable [] after,
             ObjectNode json) {
-        List<String> yaml = decode(
-                output,
-                Stream.of(Optional.ofNullable(before), Optional.ofNullable(after))
-                        .flatMap(Optional::stream)
-                        .toList(),
-                Stream.of("before", "after")
-                        .filter(json::has)
-                        .map(json::withObjectProperty)
-                        .toList());
-        String lines = output.isText()
-                ? ChangedLines.between(before == null ? "" : yaml.getFirst(), after == null ? "" : yaml.getLast())
-                : "";
-        print(console, output, heading + "\n" + lines, json);
-    }
-
-    /** Returns the YAML of each value, and replaces each Kubernetes object in its JSON, where it could reveal a Secret. */
-    private List<String> decode(Output output, List<byte[]> values, List<ObjectNode> entries) {
-        List<Optional<ObjectView>> views = ObjectView.of(values, showSecrets, MAX_YAML_BYTES);
-        List<String> yaml = new ArrayList<>();
-        for (int i = 0; i < values.size(); i++) {
-            ObjectView view = views.get(i).orElse(null);
-            if (view == null) {
-                Bytes value = Bytes.of(values.get(i));
-                yaml.add(yaml(value.isText() ? TextNode.valueOf(value.text()) : BinaryNode.valueOf(values.get(i))));
-                continue;
+        List<byte[]> values =
+                Stream.concat(Stream.ofNullable(before), Stream.ofNullable(after)).toList();
+        List<Optional<ObjectView>> views = viewsOf(values, MAX_COMPARED_BYTES);
+        if (!output.isText()) {
+            if (before != null) {
+                views.getFirst().ifPresent(object -> replaceValue(output, json.withObjectProperty("before"), object));
             }
-            yaml.add(view.yaml());
-            ObjectNode entry = entries.get(i).remove(List.of("value", "value_base64"));
-            if (view.reason() != null) {
-                entry.put("not_decoded", view.reason());
-            } else if (output.isYaml()
-                    && YamlWriter.write(view.tree(), MAX_YAML_BYTES).isEmpty()) {
-                entry.put("not_decoded", "cannot decode this object: it is too large with its managedFields");
-            } else {
-                entry.set("object", view.tree());
+            if (after != null) {
+                views.getLast().ifPresent(object -> replaceValue(output, json.withObjectProperty("after"), object));
             }
+            printData(console, output, json);
+            return;
         }
-        return yaml;
+        Optional<String> old = comparedYaml(before, views.getFirst());
+        Optional<String> current = comparedYaml(after, views.getLast());
+        console.out().println(heading);
+        console.out()
+                .print(old.flatMap(first -> current.map(second -> ChangedLines.between(first, second)))
+                        .orElse(ChangedLines.TOO_LARGE));
     }
 
-    private void print(Console console, Output output, String text, JsonNode json) {
-        if (output.isText()) {
-            console.out().print(text);
-        } else if (output.isYaml()) {
-            console.out().print((continued ? "---\n" : "") + yaml(json));
+    private List<Optional<ObjectView>> viewsOf(List<byte[]> values, int maxBytes) {
+        return ObjectView.of(values, showSecrets, maxBytes);
+    }
+
+    /** Returns nothing if the YAML is too large. */
+    private static Optional<String> comparedYaml(byte @Nullable [] value, Optional<ObjectView> view) {
+        return value == null
+                ? Optional.of("")
+                : view.map(ObjectView::yaml).or(() -> YamlWriter.write(scalar(value), MAX_COMPARED_BYTES));
+    }
+
+    private static JsonNode scalar(byte[] stored) {
+        Bytes value = Bytes.of(stored);
+        return value.isText() ? TextNode.valueOf(value.text()) : BinaryNode.valueOf(stored);
+    }
+
+    /** Replaces a Kubernetes object in its JSON, where it could reveal a Secret. */
+    private static void replaceValue(Output output, ObjectNode entry, ObjectView view) {
+        entry.remove(List.of("value", "value_base64"));
+        if (view.reason() != null) {
+            entry.put("not_decoded", view.reason());
+        } else if (output.isYaml()
+                && YamlWriter.write(view.tree(), MAX_YAML_BYTES).isEmpty()) {
+            entry.put("not_decoded", "cannot decode this object: it is too large with its managedFields");
+        } else {
+            entry.set("object", view.tree());
+        }
+    }
+
+    private void printData(Console console, Output output, JsonNode json) {
+        if (output.isYaml()) {
+            console.out().print(continued ? "---\n" : "");
+            YamlWriter.print(json, console.out());
             continued = true;
         } else {
             output.print(console, "", "", () -> json);
         }
-    }
-
-    /** The values here are at most as large as a stored value, or were written within the limit before. */
-    private static String yaml(JsonNode tree) {
-        return YamlWriter.write(tree, Integer.MAX_VALUE).orElseThrow();
     }
 }

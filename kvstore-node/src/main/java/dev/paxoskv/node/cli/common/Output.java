@@ -2,10 +2,17 @@ package dev.paxoskv.node.cli.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.paxoskv.node.input.Visible;
 import dev.paxoskv.node.kubernetes.YamlWriter;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
@@ -30,6 +37,13 @@ public final class Output {
     private Format format = Format.TABLE;
 
     private boolean continued;
+
+    /** Holds the mapper, so that only the format JSON loads it. */
+    private static final class Json {
+        static final JsonMapper MAPPER = JsonMapper.builder()
+                .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+                .build();
+    }
 
     /** Returns whether the user wants to see more columns. */
     public boolean isWide() {
@@ -64,9 +78,21 @@ public final class Output {
         switch (format) {
             case TABLE, WIDE -> console.out().println(text);
             case RAW -> console.out().println(raw);
-            case JSON -> console.out().println(json.get());
+            case JSON -> printJson(console, json.get());
             case YAML -> printYaml(console, json.get());
         }
+    }
+
+    /** Prints a result whose line for people ends with stored values, each escaped and after a tab. The raw format omits them. */
+    public void printWithValues(Console console, String line, List<byte[]> values, Supplier<? extends JsonNode> json) {
+        if (!isText()) {
+            print(console, line, line, json);
+            return;
+        }
+        PrintWriter out = writer(console).append(line);
+        values.forEach(value -> Visible.stored(value, out.append('\t')::write));
+        out.println();
+        out.flush();
     }
 
     /** Prints lines that are the same for people and for scripts. */
@@ -103,7 +129,7 @@ public final class Output {
             case TABLE -> console.out().print(table.narrow());
             case WIDE -> console.out().print(table);
             case RAW -> console.out().print(table.cells());
-            case JSON -> console.out().println(json.get());
+            case JSON -> printJson(console, json.get());
             case YAML -> printYaml(console, json.get());
         }
     }
@@ -141,12 +167,28 @@ public final class Output {
         }
     }
 
+    /** For results that are written in pieces, because their escaped text may not fit into the heap. The caller flushes it. */
+    private static PrintWriter writer(Console console) {
+        return new PrintWriter(new OutputStreamWriter(console.out(), UTF_8));
+    }
+
+    private static void printJson(Console console, JsonNode document) {
+        PrintWriter out = writer(console);
+        try (JsonGenerator json = Json.MAPPER.createGenerator(out)) {
+            document.serialize(json, Json.MAPPER.getSerializerProviderInstance());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        out.println();
+        out.flush();
+    }
+
     private void printYaml(Console console, JsonNode document) {
         if (continued) {
             console.out().println("---");
         }
         continued = true;
-        console.out().writeBytes(YamlWriter.writeUnsorted(document).getBytes(UTF_8));
+        YamlWriter.printUnsorted(document, console.out());
     }
 
     /** Whether a person reads the output of this process. */

@@ -13,6 +13,7 @@ import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -83,7 +84,7 @@ public final class GetCommand extends ClientCommand {
         } else if (output.isRaw()) {
             Output.printBytes(console, entry.value().toByteArray());
         } else {
-            output.print(console, heading(entry) + "\t" + OneLine.of(entry.value()), "", item::json);
+            output.printWithValues(console, heading(entry), List.of(entry.value().toByteArray()), item::json);
         }
         return !console.out().checkError();
     }

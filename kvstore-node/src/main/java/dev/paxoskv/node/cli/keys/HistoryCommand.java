@@ -15,6 +15,7 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -107,9 +108,10 @@ public final class HistoryCommand extends ClientCommand {
         if (decode.isOn(output)) {
             byte[] value = deleted ? null : version.value().toByteArray();
             decode.print(console, output, heading(version) + (deleted ? "\t\\deleted" : ""), value, json);
+        } else if (!output.isRaw() && deleted) {
+            output.print(console, heading(version) + "\t\\deleted", "", () -> json);
         } else if (!output.isRaw()) {
-            String value = deleted ? "\\deleted" : OneLine.of(version.value());
-            output.print(console, heading(version) + "\t" + value, "", () -> json);
+            output.printWithValues(console, heading(version), List.of(version.value().toByteArray()), () -> json);
         } else if (!deleted) {
             Output.printBytes(console, version.value().toByteArray());
         }

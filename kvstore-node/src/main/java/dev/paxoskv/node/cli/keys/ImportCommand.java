@@ -131,8 +131,7 @@ public final class ImportCommand extends ClientCommand {
         if (output.isRaw()) {
             Output.printRow(console, entry.keyBytes(), entry.valueBytes());
         } else {
-            String line = OneLine.of(entry.keyBytes()) + "\t" + OneLine.of(entry.valueBytes());
-            output.print(console, List.of(line), () -> json(entry));
+            output.printWithValues(console, OneLine.of(entry.keyBytes()), List.of(entry.valueBytes()), () -> json(entry));
         }
         console.requireOutput();
         listed++;

@@ -164,7 +164,7 @@ public final class SnapshotGetCommand implements Callable<Integer> {
         } else if (output.isRaw()) {
             Output.printBytes(console, entry.value().toByteArray());
         } else {
-            output.print(console, heading + "\t" + OneLine.of(entry.value()), "", json);
+            output.printWithValues(console, heading, List.of(entry.value().toByteArray()), json);
         }
         return !console.out().checkError();
     }

@@ -21,6 +21,7 @@ import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.PrefixOption;
 import dev.paxoskv.node.restclient.Waiting;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -117,15 +118,15 @@ public final class WatchCommand extends ClientCommand {
     private void print(WatchEvent event, WatchEvent.Change change, ObjectNode json) {
         if (!output.isRaw()) {
             String line = time.of(event.time()) + line(event.revision(), change);
-            output.print(console, line, "", () -> withRevision(event, json));
+            List<byte[]> values = change.deleted() ? List.of() : List.of(change.value().toByteArray());
+            output.printWithValues(console, line, values, () -> withRevision(event, json));
         } else if (!change.deleted()) {
             Output.printBytes(console, change.value().toByteArray());
         }
     }
 
     private static String line(long revision, WatchEvent.Change change) {
-        String line = revision + "\t" + change.type() + "\t" + OneLine.of(change.key());
-        return change.deleted() ? line : line + "\t" + OneLine.of(change.value());
+        return revision + "\t" + change.type() + "\t" + OneLine.of(change.key());
     }
 
     private static ObjectNode withRevision(WatchEvent event, ObjectNode change) {

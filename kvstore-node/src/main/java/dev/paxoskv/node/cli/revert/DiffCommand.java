@@ -16,6 +16,7 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.undo.ClusterKeys;
 import dev.paxoskv.node.undo.Differences;
 import dev.paxoskv.node.undo.SourceChoice;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -87,13 +88,14 @@ public final class DiffCommand extends ClientCommand {
         String kind = difference.kind().name().toLowerCase(Locale.ROOT);
         ObjectNode json = OutputJson.object().put("change", kind);
         OutputJson.putBytes(json, "key", difference.key());
-        String before = describe(json, "before", difference.before());
-        String after = describe(json, "after", difference.after());
+        describe(json, "before", difference.before());
+        describe(json, "after", difference.after());
         String line = kind + "\t" + OneLine.of(difference.key());
         if (decode.isOn(output)) {
             decode.printChange(console, output, line, valueOf(difference.before()), valueOf(difference.after()), json);
         } else {
-            output.print(console, output.isWide() ? line + "\t" + before + "\t" + after : line, line, () -> json);
+            List<byte[]> values = List.of(valueOrDash(difference.before()), valueOrDash(difference.after()));
+            output.printWithValues(console, line, output.isWide() ? values : List.of(), () -> json);
         }
         console.requireOutput();
     }
@@ -102,10 +104,14 @@ public final class DiffCommand extends ClientCommand {
         return entry == null ? null : entry.value();
     }
 
-    /** Adds one state of a key to the JSON, and returns its value on one line. */
-    private static String describe(ObjectNode json, String name, @Nullable KeyValue entry) {
+    private static byte[] valueOrDash(@Nullable KeyValue entry) {
+        return entry == null ? new byte[] {'-'} : entry.value();
+    }
+
+    /** Adds one state of a key to the JSON. */
+    private static void describe(ObjectNode json, String name, @Nullable KeyValue entry) {
         if (entry == null) {
-            return "-";
+            return;
         }
         ObjectNode state = json.putObject(name);
         OutputJson.putBytes(state, "value", entry.value());
@@ -113,6 +119,5 @@ public final class DiffCommand extends ClientCommand {
         if (entry.lease() != 0) {
             state.put("lease", "%016x".formatted(entry.lease()));
         }
-        return OneLine.of(entry.value());
     }
 }
