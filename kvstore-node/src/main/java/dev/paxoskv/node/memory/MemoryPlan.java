@@ -19,6 +19,8 @@ public final class MemoryPlan {
     /** Below this heap, the limits that are usually constant shrink too. */
     private static final long ROOMY_HEAP = 512 * MIB;
 
+    private static final long SMALLEST_HEAP = 128 * MIB;
+
     /** The JVM outside the heap: its own code, classes, compiled code, the compilers, stacks, and what the C library keeps. */
     private static final long JVM_BYTES = 232 * MIB;
 
@@ -150,7 +152,21 @@ public final class MemoryPlan {
 
     /** The current limit for the size of all watchers. They leave room for new connections and streams. */
     public long watcherBytes() {
-        return Math.max(usedWatcherBytes.getAsLong() + leftForClients() - heap / 32, heap / 64);
+        long room = usedWatcherBytes.getAsLong() + plannedForClients() + watcherOverdraft();
+        return Math.max(room - heap / 32, heap / 64);
+    }
+
+    /**
+     * The current size up to which open watchers can stay. They exceed {@link #watcherBytes()} if the data has grown since they began,
+     * and a member cannot refuse the data of the log.
+     */
+    public long keptWatcherBytes() {
+        return watcherBytes() + Math.max(heap / 32, watcherOverdraft() / 2);
+    }
+
+    /** Watchers really use what they count. So they get less beyond the plan in a small heap, and nothing in the smallest. */
+    private long watcherOverdraft() {
+        return Math.clamp((heap - SMALLEST_HEAP) / 6, 0, heap / 8);
     }
 
     /**
@@ -158,7 +174,11 @@ public final class MemoryPlan {
      * and the response are rarely all full.
      */
     private long leftForClients() {
-        return restBytes() - LEAST_SHARED_BYTES + heap / 8 - clientBytes();
+        return plannedForClients() + heap / 8;
+    }
+
+    private long plannedForClients() {
+        return restBytes() - LEAST_SHARED_BYTES - clientBytes();
     }
 
     private long clientBytes() {
@@ -247,6 +267,11 @@ public final class MemoryPlan {
     /** The limit for a response that is converted to JSON. */
     public int jsonBytes() {
         return (int) Math.min(64 * MIB, heap / 64);
+    }
+
+    /** The size at which a page of JSON takes no more items. Each thread for lists holds several copies of one. */
+    public int pageBytes() {
+        return scaled(4 << 20);
     }
 
     /** The highest value of {@link #unsavedBytes()}. */

@@ -29,9 +29,11 @@ import dev.paxoskv.node.statemachine.command.OperationText;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
@@ -336,6 +338,21 @@ final class Access {
                         reads.forTurns(),
                         _ -> readFrom(view, request, reader))
                 .take();
+    }
+
+    /**
+     * Runs a long read that reserves the memory for its answer before it builds that, so that the threads never build more than fits.
+     *
+     * @param reader returns nothing if its reservation has failed, and runs again when there is room
+     */
+    <T> CompletableFuture<T> readReserving(
+            RequestContext request, Consistency consistency, BiFunction<ReadView, LongPredicate, Optional<T>> reader) {
+        return state(request, consistency)
+                .thenCompose(view -> part(
+                        request,
+                        ReadTurn.Kind.FIRST_PART,
+                        reserve -> readFrom(view, request, state -> reader.apply(state, reserve))))
+                .thenApply(Optional::orElseThrow);
     }
 
     <T> CompletableFuture<T> part(RequestContext request, ReadTurn.Kind kind, Function<LongPredicate, T> read) {

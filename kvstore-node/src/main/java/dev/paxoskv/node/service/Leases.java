@@ -4,6 +4,7 @@ import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.statemachine.Lease;
+import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
@@ -13,11 +14,12 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Leases: the keys of a lease are deleted when its clients stop renewing it. */
@@ -76,47 +78,58 @@ public final class Leases {
 
     /** Looks up a lease. Its keys need the right to read them. */
     public CompletableFuture<AtRevision<Optional<Details>>> find(RequestContext request, long id, boolean withKeys) {
-        Function<ReadView, AtRevision<Optional<Details>>> reader = view -> {
+        if (withKeys) {
+            return access.readReserving(
+                    request, Consistency.LINEARIZABLE, (view, reserve) -> findWithKeys(view, id, reserve));
+        }
+        return access.read(request, Consistency.LINEARIZABLE, view -> {
             view.authorization().requireLogin();
-            return withKeys
-                    ? view.leases()
-                            .read((rows, revision) -> new AtRevision<>(revision, details(view, rows.find(id), true)))
-                    : new AtRevision<>(
-                            view.revision(), details(view, view.leases().find(id), false));
-        };
-        return withKeys
-                ? access.readLong(request, Consistency.LINEARIZABLE, reader)
-                : access.read(request, Consistency.LINEARIZABLE, reader);
+            Optional<Lease> found = Optional.ofNullable(view.leases().find(id));
+            return new AtRevision<>(view.revision(), found.map(lease -> details(lease, List.of())));
+        });
     }
 
-    private Optional<Details> details(ReadView view, @Nullable Lease lease, boolean withKeys) {
-        if (lease == null) {
-            return Optional.empty();
-        }
-        if (withKeys) {
-            view.authorization().requireRead(List.of(lease));
-            if (!view.canListKeys(lease)) {
-                throw new StoreException(ErrorCode.REPLY_TOO_LARGE, view.revision());
-            }
-        }
-        return Optional.of(new Details(lease.ttl(), keeper.remaining(lease), withKeys ? lease.keys() : List.of()));
+    private Optional<AtRevision<Optional<Details>>> findWithKeys(ReadView view, long id, LongPredicate reserve) {
+        view.authorization().requireLogin();
+        return view.leases().read((rows, revision) -> {
+            Optional<Lease> found = Optional.ofNullable(rows.find(id));
+            return reserve.test(found.map(lease -> bytesOfKeys(view, lease)).orElse(0L))
+                    ? Optional.of(new AtRevision<>(revision, found.map(lease -> details(lease, lease.keys()))))
+                    : Optional.empty();
+        });
+    }
+
+    /** Fails if the client may not read the keys, or if they are too large. */
+    private static long bytesOfKeys(ReadView view, Lease lease) {
+        view.authorization().requireRead(List.of(lease));
+        return view.bytesToListKeys(lease)
+                .orElseThrow(() -> new StoreException(ErrorCode.REPLY_TOO_LARGE, view.revision()));
+    }
+
+    private Details details(Lease lease, List<byte[]> keys) {
+        return new Details(lease.ttl(), keeper.remaining(lease), keys);
     }
 
     /** Lists the ids of all leases, ordered by expiration. Needs the right to read the keys of all. */
     public CompletableFuture<AtRevision<List<Long>>> list(RequestContext request) {
-        return access.readLong(
-                request,
-                Consistency.LINEARIZABLE,
-                view -> view.leases().read((rows, revision) -> {
-                    view.authorization().requireRead(rows.all());
-                    long time = view.leases().time();
-                    Comparator<Lease> byRemaining = Comparator.comparingLong(lease -> lease.remaining(time));
-                    List<Long> ids = rows.all().stream()
-                            .sorted(byRemaining.thenComparingLong(Lease::renewal))
-                            .map(Lease::id)
-                            .toList();
-                    return new AtRevision<>(revision, ids);
-                }));
+        return access.readReserving(request, Consistency.LINEARIZABLE, Leases::list);
+    }
+
+    private static Optional<AtRevision<List<Long>>> list(ReadView view, LongPredicate reserve) {
+        return view.leases().read((rows, revision) -> {
+            Collection<Lease> all = rows.all();
+            view.authorization().requireRead(all);
+            if (!reserve.test((long) LeaseTable.COPIES_BYTES * all.size())) {
+                return Optional.empty();
+            }
+            long time = view.leases().time();
+            Comparator<Lease> byRemaining = Comparator.comparingLong(lease -> lease.remaining(time));
+            List<Long> ids = all.stream()
+                    .sorted(byRemaining.thenComparingLong(Lease::renewal))
+                    .map(Lease::id)
+                    .toList();
+            return Optional.of(new AtRevision<>(revision, ids));
+        });
     }
 
     /** A lease with its TTL and its remaining time in seconds. */
@@ -128,25 +141,23 @@ public final class Leases {
             view.authorization().requireLogin();
             boolean isAdministrator = view.authorization().isAdministrator();
             Collection<Lease> all = view.leases().all();
-            List<Held> found = all.stream()
+            Iterator<Held> found = all.stream()
                     .limit(MAX_EXAMINED)
                     .filter(lease -> lease.keyCount() > 0 || isAdministrator)
                     .filter(view.authorization()::readsKeysOf)
-                    .limit(limit + 1L)
                     .map(this::held)
-                    .toList();
+                    .iterator();
             List<Held> shown = Some.fitting(found, limit, held -> held.firstKey() == null ? 0 : held.firstKey().length);
-            return new Some<>(view.revision(), shown, shown.size() < found.size() || all.size() > MAX_EXAMINED);
+            return new Some<>(view.revision(), shown, found.hasNext() || all.size() > MAX_EXAMINED);
         });
     }
 
     Held held(Lease lease) {
-        List<byte[]> first = lease.firstKeys(1);
         return new Held(
                 lease.id(),
                 lease.ttl(),
                 keeper.remaining(lease),
                 lease.keyCount(),
-                first.isEmpty() ? null : first.getFirst());
+                lease.streamKeys().findFirst().orElse(null));
     }
 }

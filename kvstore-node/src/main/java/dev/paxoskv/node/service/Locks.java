@@ -21,9 +21,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -230,27 +228,24 @@ public final class Locks {
     public CompletableFuture<Some<Lock>> list(RequestContext request, int limit) {
         return access.readLong(request, Consistency.LINEARIZABLE, view -> {
             view.authorization().requireLogin();
-            Map<byte[], Integer> contenders = new TreeMap<>(Keys.ORDER);
+            FirstLocks first = new FirstLocks(limit);
             Iterator<Lease> all = view.leases().all().iterator();
             boolean skipped = false;
             for (int examined = 0; all.hasNext() && examined < Leases.MAX_EXAMINED; examined++) {
                 Lease lease = all.next();
-                List<byte[]> keys = lease.firstKeys(KEYS_OF_LEASE);
-                examined += keys.size();
-                skipped |= lease.keyCount() > KEYS_OF_LEASE;
-                lockNames(view, lease.id(), keys).forEach(name -> contenders.merge(name, 1, Integer::sum));
+                int keys = lease.keyCount();
+                examined += Math.min(keys, KEYS_OF_LEASE);
+                skipped |= keys > KEYS_OF_LEASE;
+                lockNames(view, lease).forEach(first::addContender);
             }
-            List<Lock> found = contenders.entrySet().stream()
-                    .map(lock -> new Lock(lock.getKey(), lock.getValue()))
-                    .toList();
-            List<Lock> shown = Some.fitting(found, limit, lock -> lock.name().length);
-            return new Some<>(view.revision(), shown, skipped || all.hasNext() || shown.size() < found.size());
+            return new Some<>(view.revision(), first.locks(), skipped || all.hasNext() || first.omitsSome());
         });
     }
 
-    private static Stream<byte[]> lockNames(ReadView view, long lease, List<byte[]> keys) {
-        byte[] end = Queues.key(new byte[0], lease);
-        return keys.stream()
+    private static Stream<byte[]> lockNames(ReadView view, Lease lease) {
+        byte[] end = Queues.key(new byte[0], lease.id());
+        return lease.streamKeys()
+                .limit(KEYS_OF_LEASE)
                 .filter(key -> key.length >= end.length
                         && Arrays.equals(key, key.length - end.length, key.length, end, 0, end.length))
                 .filter(key -> view.authorization().checkRead(key, Keys.successor(key)) == null)
@@ -263,7 +258,7 @@ public final class Locks {
         return access.readLong(request.about(oldest.key()), Consistency.LINEARIZABLE, view -> {
             try (ReadView.Hold _ = view.hold()) {
                 RangeReply reply = StoreException.unlessFailed(view.range(oldest), RangeReply.class);
-                List<KeyValue> shown = Some.fitting(reply.kvs(), limit, entry -> entry.key().length);
+                List<KeyValue> shown = Some.fitting(reply.kvs().iterator(), limit, entry -> entry.key().length);
                 return new Line(
                         view.revision(),
                         reply.count(),

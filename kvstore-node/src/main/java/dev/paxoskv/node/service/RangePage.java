@@ -13,6 +13,7 @@ import java.util.Optional;
 public final class RangePage {
     private static final int KEYS_AT_ONCE = 1000;
     private static final int ENTRIES_AT_ONCE = 16;
+    private static final int BYTES_AT_ONCE = 256 << 10;
 
     private final RequestContext request;
     private final ReadView view;
@@ -57,7 +58,7 @@ public final class RangePage {
     public List<KeyValue> next() {
         Range some = rest().withLimit(Math.min(left, entriesAtOnce(range)));
         RangeReply reply =
-                StoreException.unlessFailed(view.page(range.keysOnly() ? some.withKeysOnly() : some), RangeReply.class);
+                StoreException.unlessFailed(view.page(range.keysOnly() ? some.withKeysOnly() : some, BYTES_AT_ONCE), RangeReply.class);
         List<KeyValue> entries = Meter.sent(request, reply).kvs();
         if (!entries.isEmpty()) {
             next = Keys.successor(entries.getLast().key());

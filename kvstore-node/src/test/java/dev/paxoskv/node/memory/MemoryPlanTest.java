@@ -131,6 +131,26 @@ class MemoryPlanTest {
         assertThat(plan.watcherBytes()).isEqualTo(8 * MIB);
     }
 
+    @Test
+    void theMostWatchersStayUntilTheDataIsAlmostFull() {
+        MemoryPlan plan = plan(512 * MIB, DEFAULT_CACHE);
+        long most = 200_000L * 640;
+        plan.followWatchers(() -> most);
+
+        data.set(plan.dataBytes() * 8 / 10);
+        assertThat(plan.keptWatcherBytes()).isGreaterThan(most);
+        data.set(plan.dataBytes());
+        assertThat(plan.keptWatcherBytes()).isEqualTo(80 * MIB);
+    }
+
+    @Test
+    void watchersStayWithinThePlanOfTheSmallestHeap() {
+        MemoryPlan plan = plan(128 * MIB, 9 * MIB);
+        assertThat(plan.watcherBytes()).isEqualTo(31 * MIB);
+        data.set(plan.dataBytes());
+        assertThat(plan.keptWatcherBytes()).isEqualTo(6 * MIB);
+    }
+
     private static List<Long> sharedLimits(MemoryPlan plan) {
         return List.of(plan.unsavedBytes(), plan.requestBytes(), plan.eventBytes());
     }

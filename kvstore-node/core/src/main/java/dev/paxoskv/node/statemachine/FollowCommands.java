@@ -136,7 +136,7 @@ final class FollowCommands {
         }
         for (long id : copy.endedLeases()) {
             Lease lease = leases.find(id);
-            if (lease != null && lease.firstKeys(1).isEmpty()) {
+            if (lease != null && lease.streamKeys().findFirst().isEmpty()) {
                 leases.remove(lease, _ -> {});
                 chain.add(id);
             }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A lease at the time when it was read: its keys are deleted when it expires, unless a client renews it. Thread-safe.
@@ -70,22 +71,26 @@ public record Lease(long id, long ttl, long renewal, long deadline, LeaseRows ro
 
     /** The keys attached to it, in ascending order. */
     public List<byte[]> keys() {
-        return firstKeys(Integer.MAX_VALUE);
+        return streamKeys().toList();
     }
 
-    /** Whether its {@link #keys()} fit into this much memory. Their rows share prefixes, and can be far smaller. */
-    boolean keysFit(long bytes) {
-        long left = bytes;
-        Iterator<byte[]> keys = rows.keys(id, LeaseRows.NO_BYTES).iterator();
-        while (left >= 0 && keys.hasNext()) {
-            left -= LISTED_KEY_BYTES + keys.next().length;
+    /**
+     * The memory for its {@link #keys()}. Their rows share prefixes, and can be far smaller.
+     *
+     * @param enough the count stops when it exceeds this
+     */
+    long listedBytes(long enough) {
+        long bytes = 0;
+        Iterator<byte[]> keys = streamKeys().iterator();
+        while (bytes <= enough && keys.hasNext()) {
+            bytes += LISTED_KEY_BYTES + keys.next().length;
         }
-        return left >= 0;
+        return bytes;
     }
 
-    /** The first of its {@link #keys()}. */
-    public List<byte[]> firstKeys(int limit) {
-        return rows.keys(id, LeaseRows.NO_BYTES).limit(limit).toList();
+    /** Its {@link #keys()}, each of which is read when the stream reaches it. */
+    public Stream<byte[]> streamKeys() {
+        return rows.keys(id, LeaseRows.NO_BYTES);
     }
 
     /** The number of its keys. */

@@ -31,7 +31,7 @@ public final class LeaseTable {
     public static final int MAX_LEASES = 1_000_000;
 
     /** The memory of a lease beside its rows: the copies of its saved form in a checkpoint and a snapshot, or its part of a list. */
-    static final int COPIES_BYTES = 128;
+    public static final int COPIES_BYTES = 128;
 
     private static final long EMPTY_BYTES = new PackedMap().bytes();
 

@@ -43,6 +43,7 @@ final class RangeReader {
     private final long compactRevision;
     private final CommandBudget budget;
     private @Nullable RangeTail tail;
+    private long enoughBytes = Long.MAX_VALUE;
 
     /**
      * Creates a reader of the current state of {@code view}.
@@ -60,6 +61,12 @@ final class RangeReader {
     /** Leaves most entries of a large range to an empty tail, unless they are sorted or filtered. */
     RangeReader withTail(RangeTail empty) {
         tail = empty;
+        return this;
+    }
+
+    /** Ends the reply like a limit, without a count, once its entries have this size. Only for ranges in the order of their keys. */
+    RangeReader upTo(long bytes) {
+        enoughBytes = bytes;
         return this;
     }
 
@@ -145,6 +152,9 @@ final class RangeReader {
         long examined = 0;
         boolean left = cursor.next();
         for (; left && entries.size() < wanted; left = cursor.next()) {
+            if (bytes >= enoughBytes) {
+                return new RangeReply(revision, entries, UNCOUNTED, true);
+            }
             if (rest != null && bytes >= HEAD_BYTES) {
                 return readWithTail(range, at, keys, entries, cursor, rest);
             }

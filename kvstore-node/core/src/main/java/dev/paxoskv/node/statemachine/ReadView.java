@@ -171,9 +171,11 @@ public final class ReadView {
         return classes;
     }
 
-    /** Whether an answer may have all keys of a lease. They have no pages, so it may be twice as large as that of a range. */
-    public boolean canListKeys(Lease lease) {
-        return lease.keysFit(2 * limits.maxReadBytes());
+    /** The memory for a response with the keys of a lease; empty if that exceeds its limit, which is twice that of a read. */
+    public OptionalLong bytesToListKeys(Lease lease) {
+        long limit = 2 * limits.maxReadBytes();
+        long bytes = lease.listedBytes(limit);
+        return bytes <= limit ? OptionalLong.of(bytes) : OptionalLong.empty();
     }
 
     /** Whether the cluster follows an etcd. The texts of its report are only for administrators. */
@@ -303,6 +305,11 @@ public final class ReadView {
      */
     public Reply page(Range range) {
         return range(range, reader(), false);
+    }
+
+    /** The same for a range in the order of its keys, but the page also ends with the entry that reaches this size. */
+    public Reply page(Range range, long enoughBytes) {
+        return range(range, reader().upTo(enoughBytes), false);
     }
 
     /**

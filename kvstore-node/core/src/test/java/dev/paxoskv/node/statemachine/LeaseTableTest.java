@@ -213,8 +213,8 @@ class LeaseTableTest {
         assertThat(passed.get(1).get()).isNull();
         leases.commit();
         assertThat(texts(find(1).keys())).isEqualTo(keys);
-        assertThat(find(1).keysFit(30_000)).isFalse();
-        assertThat(find(1).keysFit(31_000)).isTrue();
+        assertThat(find(1).listedBytes(10_000)).isEqualTo(10_065);
+        assertThat(find(1).listedBytes(31_000)).isEqualTo(30_195);
     }
 
     private WeakReference<byte[]> attachToFirst(String key) {

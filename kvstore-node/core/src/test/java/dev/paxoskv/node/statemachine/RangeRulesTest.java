@@ -188,6 +188,18 @@ class RangeRulesTest {
     }
 
     @Test
+    void pageEndsAtItsSize() {
+        ReadView view = machine.machine().view();
+        RangeReply first = (RangeReply) view.page(prefix("k/"), 1);
+        assertThat(first.kvs()).hasSize(1);
+        assertThat(first.more()).isTrue();
+
+        RangeReply all = (RangeReply) view.page(prefix("k/"), 1 << 20);
+        assertThat(all.kvs()).hasSize(4);
+        assertThat(all.more()).isFalse();
+    }
+
+    @Test
     void incompletePageHasNoCount() {
         ReadView view = machine.machine().view();
         assertThat(((RangeReply) view.page(prefix("k/").withLimit(1))).count()).isEqualTo(-1);

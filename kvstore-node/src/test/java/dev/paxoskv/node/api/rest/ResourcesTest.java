@@ -101,7 +101,7 @@ class ResourcesTest extends HttpTestBase {
         }
         List<String> found = new ArrayList<>();
         JsonObject page = json(request().get(LIST));
-        assertThat(keys(page)).hasSize(16);
+        assertThat(keys(page)).hasSize(4);
         found.addAll(keys(page));
         while (page.containsKey("cursor")) {
             page = json(request().get(LIST + "?cursor=" + page.getString("cursor")));

@@ -8,6 +8,7 @@ import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.service.KeyValues;
 import dev.paxoskv.node.service.PointsInTime;
 import dev.paxoskv.node.service.Services;
@@ -70,7 +71,7 @@ public class HistoryResource {
             json.writeArrayFieldStart("items");
             VersionCursor versions = history.versions();
             boolean more = versions.next();
-            for (long left = limit; more && left > 0 && out.size() < ListResource.ENOUGH_BYTES; left--) {
+            for (long left = limit; more && left > 0 && out.size() < MemoryPlan.ofProcess().pageBytes(); left--) {
                 EntryJson.write(
                         json,
                         versions.version(),

@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.rest.v1;
 
 import static dev.paxoskv.node.api.rest.request.Exchange.context;
 
+import com.google.common.collect.Lists;
 import dev.paxoskv.client.internal.wire.LeaseWire.Grant;
 import dev.paxoskv.client.internal.wire.LeaseWire.Granted;
 import dev.paxoskv.client.internal.wire.LeaseWire.Ids;
@@ -13,8 +14,11 @@ import dev.paxoskv.node.api.rest.request.Measured;
 import dev.paxoskv.node.api.rest.request.Parameters;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
+import dev.paxoskv.node.memory.MemoryPlan;
+import dev.paxoskv.node.replica.request.StoreException;
 import dev.paxoskv.node.service.Leases;
 import dev.paxoskv.node.service.Services;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -73,11 +77,23 @@ public class LeaseResource {
     public CompletionStage<LeaseInfo> lease(RoutingContext http, @RestPath String id) {
         return leases.find(context(http), id(id), true).thenApply(found -> {
             Leases.Details lease = found.value().orElseThrow(() -> new ProblemException(Problem.noLease()));
-            List<LeaseInfo.Key> keys = lease.keys().stream()
-                    .map(key -> new LeaseInfo.Key(Bytes.of(key)))
-                    .toList();
+            if (lease.keys().stream().mapToLong(LeaseResource::escapedBytes).sum()
+                    > 2 * MemoryPlan.ofProcess().readBytes()) {
+                throw new StoreException(ErrorCode.REPLY_TOO_LARGE, found.revision());
+            }
+            // a view, because a copy of all keys would double their memory
+            List<LeaseInfo.Key> keys = Lists.transform(lease.keys(), key -> new LeaseInfo.Key(Bytes.of(key)));
             return new LeaseInfo(Parameters.hex(id(id)), lease.ttl(), lease.remaining(), keys, found.revision());
         });
+    }
+
+    /** JSON needs six bytes for a control character, so such keys reach the limit for the keys of a lease sooner. */
+    private static long escapedBytes(byte[] key) {
+        long bytes = key.length;
+        for (byte each : key) {
+            bytes += each >= 0 && each < ' ' ? 5 : 0;
+        }
+        return bytes;
     }
 
     /** Renews a lease. */

@@ -10,6 +10,7 @@ import dev.paxoskv.node.api.rest.request.OnceHeader;
 import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.api.rest.request.ProblemException;
 import dev.paxoskv.node.api.rest.request.RequestTarget;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.RangePage;
 import dev.paxoskv.node.service.Services;
@@ -37,9 +38,6 @@ import java.util.concurrent.CompletionStage;
 @Path(KeyRoutes.COLLECTION)
 @Produces(MediaType.APPLICATION_JSON)
 public class ListResource {
-    /** A page that has reached this size takes no more items. So pages are written while they are read, without records. */
-    static final int ENOUGH_BYTES = 4 << 20;
-
     private final Services services;
 
     ListResource(Services services) {
@@ -63,6 +61,7 @@ public class ListResource {
                         .page(context(http), read, target.consistency(), page -> encode(page, read)));
     }
 
+    /** Writes a page while it is read, without records, because it ends at a size. */
     private static byte[] encode(RangePage page, Range range) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         return Json.object(out, json -> {
@@ -72,7 +71,7 @@ public class ListResource {
                 return;
             }
             json.writeArrayFieldStart("items");
-            while (page.hasNext() && out.size() < ENOUGH_BYTES) {
+            while (page.hasNext() && out.size() < MemoryPlan.ofProcess().pageBytes()) {
                 for (KeyValue entry : page.next()) {
                     EntryJson.write(json, entry, range.keysOnly());
                 }
