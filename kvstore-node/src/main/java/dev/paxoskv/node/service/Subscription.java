@@ -153,6 +153,22 @@ public final class Subscription<M> implements AutoCloseable {
                         watcher.request().from(), watcher.request().to(), owner));
     }
 
+    /** The memory of its watchers. Any thread may call. */
+    long watcherBytes() {
+        return watchers.stream().mapToLong(Watcher::bytes).sum();
+    }
+
+    /** Ends the stream to free its watchers, even if its client does not read. Any thread may call. */
+    void shed() {
+        thread.execute(() -> {
+            if (!closed) {
+                turns.rejections().count(Limit.WATCHERS);
+                context.sendLastMessages();
+                stop();
+            }
+        });
+    }
+
     /** Removes a watcher. Its events that wait are dropped. */
     public void cancel(Watcher watcher) {
         watchers.remove(watcher);

@@ -20,6 +20,7 @@ public final class Watching {
     Watching(Access access, Watches watches) {
         this.access = access;
         this.watches = watches;
+        watches.onExcess(new WatcherShedding(watches, access.meter().streams())::schedule);
         leaderLoss = new LeaderLoss(
                 access.turns()::isCutOff,
                 check -> CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run)

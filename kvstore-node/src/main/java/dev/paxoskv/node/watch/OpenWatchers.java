@@ -24,7 +24,7 @@ final class OpenWatchers {
         count.decrementAndGet();
     }
 
-    private static long bytesOf(WatchRequest request) {
+    static long bytesOf(WatchRequest request) {
         byte[] to = request.to();
         return (long) WATCHER_BYTES + request.from().length + (to == null ? 0 : to.length);
     }

@@ -78,6 +78,11 @@ public final class Watcher {
         return request;
     }
 
+    /** Its approximate memory. */
+    public long bytes() {
+        return OpenWatchers.bytesOf(request);
+    }
+
     /** The number that the client has for it. */
     public long id() {
         return id;

@@ -44,6 +44,7 @@ public final class Watches implements AutoCloseable {
     private final OpenWatchers watchers = new OpenWatchers();
     private volatile ProgressRule progress = ProgressRule.WITHOUT_COMPACTION;
     private volatile CompletableFuture<?> hold = CompletableFuture.completedFuture(null);
+    private volatile Runnable whenTooLarge = () -> {};
     private volatile boolean closed;
 
     /**
@@ -107,6 +108,20 @@ public final class Watches implements AutoCloseable {
     /** There is a new view of the store. This call is very cheap. */
     public void published() {
         feed.published();
+        if (excessBytes() > 0) {
+            whenTooLarge.run();
+        }
+    }
+
+    /** By how much the watchers exceed the memory that the data has left for them; 0 or less if they fit. */
+    public long excessBytes() {
+        long bytes = watchers.bytes();
+        return bytes == 0 ? 0 : bytes - MemoryPlan.ofProcess().keptWatcherBytes();
+    }
+
+    /** Sets what runs after each write while there are {@link #excessBytes()}. It must not block. */
+    public void onExcess(Runnable relief) {
+        whenTooLarge = relief;
     }
 
     /** The revision that this node has reached. */

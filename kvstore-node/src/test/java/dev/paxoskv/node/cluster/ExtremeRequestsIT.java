@@ -1,6 +1,7 @@
 package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
@@ -28,7 +29,9 @@ import dev.paxoskv.etcd.RequestOp;
 import dev.paxoskv.etcd.SessionsGrpc;
 import dev.paxoskv.etcd.TxnRequest;
 import dev.paxoskv.etcd.UserAddOptions;
+import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.etcd.WatchGrpc;
+import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.node.cluster.ExtremeRequests.Shape;
 import dev.paxoskv.node.network.RawHttp2;
 import dev.paxoskv.node.simulation.Tier;
@@ -53,10 +56,12 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -461,6 +466,101 @@ class ExtremeRequestsIT {
                         .setLease(lease)
                         .setValue(ByteString.copyFrom(new byte[1 << 20]))
                         .build());
+    }
+
+    /** The store shares the prefix of these keys, so they need little memory until a request lists them. */
+    @Test
+    void leasesWithMoreBytesOfKeysThanTheHeapAreListed() throws Exception {
+        long first = leaseWithLocks("l0" + "x".repeat(60_000), 500);
+        for (int i = 1; i < 4; i++) {
+            leaseWithLocks("l" + i + "x".repeat(60_000), 500);
+        }
+        long escaped = leaseWithLocks("\1".repeat(60_000), 100);
+
+        for (String list : List.of("/api/v1/locks?limit=1000", "/api/v1/usage/leases", "/api/v1/kv?prefix=l&keys_only=true")) {
+            assertThat(together(4, () -> rest("GET", list).statusCode()))
+                    .as(list)
+                    .containsOnly(200);
+        }
+        String withKeys = "{\"keys\":true,\"ID\":" + first + "}";
+        assertThat(together(4, () -> post("POST", "/v3/lease/timetolive", withKeys)))
+                .containsOnly(200);
+        assertThat(rest("GET", "/api/v1/leases/%016x".formatted(first)).statusCode())
+                .isEqualTo(200);
+        assertThat(rest("GET", "/api/v1/leases/%016x".formatted(escaped)).body())
+                .contains("reply_too_large");
+    }
+
+    private static long leaseWithLocks(String prefix, int count) {
+        long lease = LeaseGrpc.newBlockingStub(node.grpc().channel())
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3600).build())
+                .getID();
+        for (int i = 0; i < count; i++) {
+            PutRequest.Builder contender = PutRequest.newBuilder()
+                    .setKey(text(prefix + i + "/" + Long.toHexString(lease)))
+                    .setLease(lease);
+            var _ = node.grpc().stub().put(contender.build());
+        }
+        return lease;
+    }
+
+    /** Runs last, because its keys stay in the index. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void growingDataEndsTheLargestWatchStream() throws Exception {
+        var watches = WatchGrpc.newBlockingV2Stub(node.grpc().channel()).withDeadlineAfter(Duration.ofMinutes(5));
+        var small = watches.watch();
+        small.write(watchOf("small"));
+        assertThat(small.read().getCreated()).isTrue();
+        var large = watches.watch();
+        do {
+            large.write(watchOf("w".repeat(30_000)));
+        } while (!large.read().getCanceled());
+
+        Random random = new Random(1);
+        byte[] key = new byte[60_000];
+        while (metric("paxoskv_memory_index_bytes") + metric("paxoskv_memory_leases_bytes") < 24 << 20) {
+            for (int i = 0; i < 10; i++) {
+                random.nextBytes(key);
+                put(ByteString.copyFrom(key));
+            }
+        }
+        put(text("small"));
+
+        assertThatThrownBy(() -> {
+                    while (large.read() != null) {
+                        // responses for the last watchers
+                    }
+                })
+                .hasMessageContaining("UNAVAILABLE");
+        assertThat(small.read().getEventsCount()).isOne();
+        small.cancel("the test has its event", null);
+    }
+
+    private static WatchRequest watchOf(String key) {
+        return WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(text(key)))
+                .build();
+    }
+
+    private static void put(ByteString key) {
+        var _ = node.grpc().stub().put(PutRequest.newBuilder().setKey(key).build());
+    }
+
+    /** The node derives this limit from the heap that its runtime reports, on a JVM and as a native executable. */
+    @Test
+    void theNodeHasTheSmallestHeap() {
+        assertThat(metric("paxoskv_memory_limit_bytes")).isEqualTo(35 << 20);
+    }
+
+    private static double metric(String name) {
+        return rest("GET", "/q/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static <T> List<T> together(int clients, Callable<T> request) throws Exception {
