@@ -3,6 +3,7 @@ package dev.paxoskv.node.service;
 import dev.paxoskv.node.fairness.Cost;
 import dev.paxoskv.node.fairness.Lane;
 import dev.paxoskv.node.fairness.Work;
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -131,7 +132,7 @@ final class ReadTurn<T> extends Turn implements Runnable {
 
             if (isPart()
                     ? !awaitsRoom
-                    : reserve.test(result instanceof byte[] encoded ? encoded.length : request.answerBytes())) {
+                    : reserve.test(result instanceof byte[] encoded ? MemoryPlan.heapOfArray(encoded.length) : request.answerBytes())) {
                 answer.complete(result);
             } else if (rest != null) {
                 rest.pieces().close();

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.mvstore;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.storage.HistoryFile;
 import dev.paxoskv.node.storage.NewVolume;
@@ -72,7 +73,7 @@ final class DataDirectory {
             } else {
                 deleteIncomplete(disk);
             }
-            int pageCache = Math.min(options.cacheMegabytes(), MOST_PAGE_CACHE_MEGABYTES);
+            int pageCache = Math.min(options.cacheMegabytes(), MemoryPlan.ofProcess().scaled(MOST_PAGE_CACHE_MEGABYTES));
             StoreFile maps = StoreFile.open(disk, StoreFile.NAME, Disk.Access.WRITE, pageCache, factory);
             MvNodeStorage opened = withMaps(disk, lock, maps, options, reserve);
             disk.setPatient(true);

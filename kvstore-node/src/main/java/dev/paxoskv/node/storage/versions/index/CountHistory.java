@@ -1,5 +1,6 @@
 package dev.paxoskv.node.storage.versions.index;
 
+import dev.paxoskv.node.memory.MemoryPlan;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ final class CountHistory {
     private static final int PART_CHANGES = 4096;
 
     /** A part is also complete when its array of keys is full. That has twice the size of the previous keys, up to this. */
-    private static final int PART_KEY_BYTES = 1 << 19;
+    private static final int PART_KEY_BYTES = MemoryPlan.ofProcess().scaled(1 << 19);
 
     private static final int FIRST_KEY_BYTES = 1 << 14;
 
@@ -53,7 +54,7 @@ final class CountHistory {
         }
         if (now.part.closed || now.size == PART_CHANGES || now.keyBytes + key.length > now.part.keys.length) {
             dropOldest();
-            int keyBytes = Math.max(key.length, Math.clamp(2L * now.keyBytes, FIRST_KEY_BYTES, PART_KEY_BYTES));
+            int keyBytes = Math.max(key.length, Math.max(FIRST_KEY_BYTES, Math.min(2 * now.keyBytes, PART_KEY_BYTES)));
             now = new Position(new Part(Changes.number(change) - 1, now, keyBytes), 0, 0);
         }
         now.part.changes[now.size] = change;
