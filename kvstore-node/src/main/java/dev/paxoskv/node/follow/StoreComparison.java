@@ -23,7 +23,8 @@ public record StoreComparison(long revision, KeyComparison.@Nullable Result keys
      * Compares revisions, keys, leases, users and roles, or with {@code at} only the keys at that revision. Keys of the source's v2
      * API are a difference in both cases, unless {@code skipsV2}.
      */
-    public static StoreComparison of(Store source, Store target, @Nullable Long at, boolean skipsV2, Consumer<String> warnings)
+    public static StoreComparison of(
+            Store source, Store target, @Nullable Long at, boolean skipsV2, Consumer<String> warnings)
             throws InterruptedException {
         ResponseHeader theirs = source.header();
         ResponseHeader ours = target.header();
@@ -46,7 +47,8 @@ public record StoreComparison(long revision, KeyComparison.@Nullable Result keys
             V2Api v2 = V2Api.at(source.members(), source.access().timeout());
             switch (v2.use()) {
                 case CERTAIN -> differences.add(v2.text());
-                case UNKNOWN -> throw new FollowException(Kind.FAILED, v2.text() + ". To compare the rest, add --skip-v2");
+                case UNKNOWN ->
+                    throw new FollowException(Kind.FAILED, v2.text() + ". To compare the rest, add --skip-v2");
                 case POSSIBLE, NONE -> v2.warning().ifPresent(warnings);
             }
         }

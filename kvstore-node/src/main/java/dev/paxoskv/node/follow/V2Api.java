@@ -52,7 +52,8 @@ public record V2Api(Use use, String text) {
     static V2Api atEach(List<Running> members, Duration timeout) {
         return mostCertain(Parallel.map(
                 members.stream(),
-                member -> at(member.store().members().getFirst(), member.status().getVersion(), timeout))
+                member ->
+                        at(member.store().members().getFirst(), member.status().getVersion(), timeout))
                 .stream());
     }
 
@@ -79,8 +80,9 @@ public record V2Api(Use use, String text) {
 
     private static Optional<String> releaseOf(StoreMember member, Duration timeout) {
         try {
-            return Optional.of(member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), timeout)
-                    .getVersion());
+            return Optional.of(
+                    member.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), timeout)
+                            .getVersion());
         } catch (StoreFailure _) {
             return Optional.empty();
         }

@@ -57,8 +57,8 @@ public final class RangePage {
     /** Reads some more keys. */
     public List<KeyValue> next() {
         Range some = rest().withLimit(Math.min(left, entriesAtOnce(range)));
-        RangeReply reply =
-                StoreException.unlessFailed(view.page(range.keysOnly() ? some.withKeysOnly() : some, BYTES_AT_ONCE), RangeReply.class);
+        RangeReply reply = StoreException.unlessFailed(
+                view.page(range.keysOnly() ? some.withKeysOnly() : some, BYTES_AT_ONCE), RangeReply.class);
         List<KeyValue> entries = Meter.sent(request, reply).kvs();
         if (!entries.isEmpty()) {
             next = Keys.successor(entries.getLast().key());

@@ -132,7 +132,10 @@ final class ReadTurn<T> extends Turn implements Runnable {
 
             if (isPart()
                     ? !awaitsRoom
-                    : reserve.test(result instanceof byte[] encoded ? MemoryPlan.heapOfArray(encoded.length) : request.answerBytes())) {
+                    : reserve.test(
+                            result instanceof byte[] encoded
+                                    ? MemoryPlan.heapOfArray(encoded.length)
+                                    : request.answerBytes())) {
                 answer.complete(result);
             } else if (rest != null) {
                 rest.pieces().close();

@@ -39,10 +39,15 @@ class LargeOutputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"table, 'k\t€~would import 1 keys~'", "json, '{\"key\":\"k\",\"value\":\"€\"}~'", "yaml, 'key: k~value: \"€\"~'"})
+    @CsvSource({
+        "table, 'k\t€~would import 1 keys~'",
+        "json, '{\"key\":\"k\",\"value\":\"€\"}~'",
+        "yaml, 'key: k~value: \"€\"~'"
+    })
     void aDryRunPrintsControlCharactersCompletely(String format, String rest) throws IOException {
         String value = Base64.getEncoder().encodeToString(("€" + "\1".repeat(CHARS)).getBytes(UTF_8));
-        Path export = Files.writeString(directory.resolve("export"), "{\"key\":\"k\",\"value_base64\":\"" + value + "\"}");
+        Path export =
+                Files.writeString(directory.resolve("export"), "{\"key\":\"k\",\"value_base64\":\"" + value + "\"}");
 
         assertThat(printed(PaxosKv.class, "import", "--dry-run", "--partial", "-o", format, export.toString()))
                 .hasSize(6L * CHARS + rest.getBytes(UTF_8).length);
@@ -86,8 +91,8 @@ class LargeOutputTest {
             print("short lines", "%\n".repeat(1 << 20));
             print(
                     "largest object",
-                    "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{},\"data\":{\"a\":\"€%" + "x".repeat(CHARS)
-                            + "\"}}");
+                    "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{},\"data\":{\"a\":\"€%"
+                            + "x".repeat(CHARS) + "\"}}");
             print("largest comparison", ("€" + "%".repeat(100) + "\n").repeat(60_000));
         }
 

@@ -477,7 +477,8 @@ class ExtremeRequestsIT {
         }
         long escaped = leaseWithLocks("\1".repeat(60_000), 100);
 
-        for (String list : List.of("/api/v1/locks?limit=1000", "/api/v1/usage/leases", "/api/v1/kv?prefix=l&keys_only=true")) {
+        for (String list :
+                List.of("/api/v1/locks?limit=1000", "/api/v1/usage/leases", "/api/v1/kv?prefix=l&keys_only=true")) {
             assertThat(together(4, () -> rest("GET", list).statusCode()))
                     .as(list)
                     .containsOnly(200);

@@ -70,7 +70,8 @@ final class ProfileFiles {
                     .content(TextReader.readString(file, MAX_CHARS))
                     .build();
         } catch (IOException | IllegalArgumentException | IllegalStateException invalid) {
-            throw LocationException.ofSetting("the AWS config file or credentials file is invalid: " + invalid.getMessage());
+            throw LocationException.ofSetting(
+                    "the AWS config file or credentials file is invalid: " + invalid.getMessage());
         }
     }
 
@@ -82,8 +83,9 @@ final class ProfileFiles {
         try {
             var _ = whileVisible(ProfileFile::defaultProfileFile);
         } catch (IllegalArgumentException | IllegalStateException _) {
-            throw LocationException.ofSetting("cannot log in with a role or SSO: save the AWS config file and credentials"
-                    + " file as UTF-8 without a byte order mark");
+            throw LocationException.ofSetting(
+                    "cannot log in with a role or SSO: save the AWS config file and credentials"
+                            + " file as UTF-8 without a byte order mark");
         }
     }
 }

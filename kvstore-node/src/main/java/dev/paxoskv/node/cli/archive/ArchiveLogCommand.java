@@ -159,7 +159,8 @@ final class ArchiveLogCommand implements Callable<Integer> {
             ObjectNode json = json(change);
             String line = line(change.millis(), json, OneLine.of(change.key()));
             boolean withValue = output.isWide() && !change.version().isTombstone();
-            output.printWithValues(console, line, withValue ? List.of(change.version().value()) : List.of(), () -> json);
+            output.printWithValues(
+                    console, line, withValue ? List.of(change.version().value()) : List.of(), () -> json);
             return !console.out().checkError();
         }
 

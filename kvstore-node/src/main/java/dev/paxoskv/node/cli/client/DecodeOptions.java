@@ -53,8 +53,9 @@ public final class DecodeOptions {
      * @param json the result for programs, in which this method replaces the value
      */
     public void print(Console console, Output output, String heading, byte @Nullable [] value, ObjectNode json) {
-        Optional<ObjectView> view =
-                value == null ? Optional.empty() : viewsOf(List.of(value), MAX_YAML_BYTES).getFirst();
+        Optional<ObjectView> view = value == null
+                ? Optional.empty()
+                : viewsOf(List.of(value), MAX_YAML_BYTES).getFirst();
         if (!output.isText()) {
             view.ifPresent(object -> replaceValue(output, json, object));
             printData(console, output, json);
@@ -80,8 +81,8 @@ public final class DecodeOptions {
             byte @Nullable [] before,
             byte @Nullable [] after,
             ObjectNode json) {
-        List<byte[]> values =
-                Stream.concat(Stream.ofNullable(before), Stream.ofNullable(after)).toList();
+        List<byte[]> values = Stream.concat(Stream.ofNullable(before), Stream.ofNullable(after))
+                .toList();
         List<Optional<ObjectView>> views = viewsOf(values, MAX_COMPARED_BYTES);
         if (!output.isText()) {
             if (before != null) {

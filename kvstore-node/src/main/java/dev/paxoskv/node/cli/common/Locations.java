@@ -32,7 +32,8 @@ public final class Locations {
                 .registerConverter(ArchiveLocation.class, text -> archive(console, text))
                 .registerConverter(OutputFile.class, text -> new OutputFile(console, file(console, noDirectory(text))))
                 .registerConverter(
-                        OutputFile.OrObject.class, text -> new OutputFile.OrObject(console, snapshot(console, noDirectory(text))));
+                        OutputFile.OrObject.class,
+                        text -> new OutputFile.OrObject(console, snapshot(console, noDirectory(text))));
     }
 
     /** A directory, or a file that is read or written more than once. */

@@ -84,7 +84,8 @@ public final class GetCommand extends ClientCommand {
         } else if (output.isRaw()) {
             Output.printBytes(console, entry.value().toByteArray());
         } else {
-            output.printWithValues(console, heading(entry), List.of(entry.value().toByteArray()), item::json);
+            output.printWithValues(
+                    console, heading(entry), List.of(entry.value().toByteArray()), item::json);
         }
         return !console.out().checkError();
     }

@@ -111,7 +111,8 @@ public final class HistoryCommand extends ClientCommand {
         } else if (!output.isRaw() && deleted) {
             output.print(console, heading(version) + "\t\\deleted", "", () -> json);
         } else if (!output.isRaw()) {
-            output.printWithValues(console, heading(version), List.of(version.value().toByteArray()), () -> json);
+            output.printWithValues(
+                    console, heading(version), List.of(version.value().toByteArray()), () -> json);
         } else if (!deleted) {
             Output.printBytes(console, version.value().toByteArray());
         }

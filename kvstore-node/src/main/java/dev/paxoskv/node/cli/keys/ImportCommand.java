@@ -131,7 +131,8 @@ public final class ImportCommand extends ClientCommand {
         if (output.isRaw()) {
             Output.printRow(console, entry.keyBytes(), entry.valueBytes());
         } else {
-            output.printWithValues(console, OneLine.of(entry.keyBytes()), List.of(entry.valueBytes()), () -> json(entry));
+            output.printWithValues(
+                    console, OneLine.of(entry.keyBytes()), List.of(entry.valueBytes()), () -> json(entry));
         }
         console.requireOutput();
         listed++;

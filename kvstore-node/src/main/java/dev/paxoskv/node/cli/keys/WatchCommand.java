@@ -118,7 +118,8 @@ public final class WatchCommand extends ClientCommand {
     private void print(WatchEvent event, WatchEvent.Change change, ObjectNode json) {
         if (!output.isRaw()) {
             String line = time.of(event.time()) + line(event.revision(), change);
-            List<byte[]> values = change.deleted() ? List.of() : List.of(change.value().toByteArray());
+            List<byte[]> values =
+                    change.deleted() ? List.of() : List.of(change.value().toByteArray());
             output.printWithValues(console, line, values, () -> withRevision(event, json));
         } else if (!change.deleted()) {
             Output.printBytes(console, change.value().toByteArray());

@@ -73,7 +73,8 @@ final class DataDirectory {
             } else {
                 deleteIncomplete(disk);
             }
-            int pageCache = Math.min(options.cacheMegabytes(), MemoryPlan.ofProcess().scaled(MOST_PAGE_CACHE_MEGABYTES));
+            int pageCache =
+                    Math.min(options.cacheMegabytes(), MemoryPlan.ofProcess().scaled(MOST_PAGE_CACHE_MEGABYTES));
             StoreFile maps = StoreFile.open(disk, StoreFile.NAME, Disk.Access.WRITE, pageCache, factory);
             MvNodeStorage opened = withMaps(disk, lock, maps, options, reserve);
             disk.setPatient(true);

@@ -34,5 +34,5 @@ public record CutoverSpec(
         @JsonPropertyDescription(
                 "Cut over although a member seems to reject etcd's clients, or has lower request limits"
                         + " than they have used, or although etcd's v2 API is in use or cannot be asked. Its keys are"
- + " then left behind. If the clients do fail, they can write to neither store.")
+                        + " then left behind. If the clients do fail, they can write to neither store.")
         @Nullable Boolean assumeClientsWork) {}

@@ -71,7 +71,9 @@ public class HistoryResource {
             json.writeArrayFieldStart("items");
             VersionCursor versions = history.versions();
             boolean more = versions.next();
-            for (long left = limit; more && left > 0 && out.size() < MemoryPlan.ofProcess().pageBytes(); left--) {
+            for (long left = limit;
+                    more && left > 0 && out.size() < MemoryPlan.ofProcess().pageBytes();
+                    left--) {
                 EntryJson.write(
                         json,
                         versions.version(),
