@@ -3,9 +3,6 @@ package dev.paxoskv.node.executable;
 import dev.paxoskv.node.memory.ContainerLimits;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -81,9 +78,7 @@ public final class NativeLauncher {
     /** The first file that Java closes would turn a closed descriptor into /dev/null, which takes a backup without an error. */
     private static void keepClosedOutputClosed() {
         if (CLibrary.dup2(CLibrary.STDOUT, CLibrary.STDOUT) < 0) {
-            PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-            closed.close();
-            System.setOut(closed);
+            System.out.close();
         }
     }
 
