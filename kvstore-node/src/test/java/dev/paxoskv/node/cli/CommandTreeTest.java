@@ -112,7 +112,7 @@ class CommandTreeTest {
                 continue; // it parses its flags itself
             }
             String synopsis = synopsis(command);
-            assertThat(Pattern.compile("--[a-z][a-z-]+").matcher(synopsis).results())
+            assertThat(Pattern.compile("--[a-z][a-z0-9-]+").matcher(synopsis).results())
                     .allMatch(option -> command.findOption(option.group()) != null, name(command));
             assertThat(command.options())
                     .filteredOn(option -> option.required() && option.group() == null)
