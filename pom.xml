@@ -68,6 +68,7 @@
     <jline.version>4.7.1</jline.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
     <jagged.version>1.0.0</jagged.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <!-- The libraries of the web console. .ci/package.json has the same versions, for their types. -->
     <lit.version>3.3.3</lit.version>

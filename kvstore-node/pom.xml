@@ -131,6 +131,12 @@
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-cbor</artifactId>
     </dependency>
+    <!-- Byte order marks, and streams that count, copy or stay open. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>${commons-io.version}</version>
+    </dependency>
     <!-- 'paxoskv diff' of Kubernetes objects. -->
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.config.Topology.Addresses;
+import dev.paxoskv.node.input.JsonInput;
+import dev.paxoskv.node.input.TextReader;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -88,12 +89,7 @@ final class ClusterFile {
             return "has the field " + problem.substring(DUPLICATE.length()) + " twice" + line
                     + "; remove one. If the node has run with this file, keep the last one";
         }
-        // the parser adds the names of its classes and features
-        return "is not JSON: "
-                + problem.replaceFirst(
-                        "(?s)( \\((start marker|for \\w+ starting|not recognized as|bound as)|[:,] (enable|from) `).*",
-                        "")
-                + line;
+        return "is not JSON: " + JsonInput.cause(broken) + line;
     }
 
     private Addresses addresses(JsonNode node, int index) {

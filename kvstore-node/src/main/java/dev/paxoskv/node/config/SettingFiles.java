@@ -1,6 +1,6 @@
 package dev.paxoskv.node.config;
 
-import dev.paxoskv.client.internal.input.TextReader;
+import dev.paxoskv.node.input.TextReader;
 import io.quarkus.runtime.annotations.StaticInitSafe;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;

@@ -118,7 +118,7 @@ public final class ExportReader {
             }
         } catch (JsonProcessingException e) {
             long line = json.skippedLines() + json.parser().currentLocation().getLineNr();
-            throw new InvalidExportException(name + ", line " + line + ": " + JsonInput.cause(e));
+            throw new InvalidExportException(name + ", line " + line + ": invalid JSON: " + JsonInput.cause(e));
         }
     }
 

@@ -6,12 +6,23 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.regex.Pattern;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Reads JSON that people may have edited. */
 public final class JsonInput {
     private static final int LONGEST_STRING = 16 << 20;
+
+    /** Where a message of the parser turns to its own classes and settings. */
+    private static final Pattern INTERNALS =
+            Pattern.compile(": enable | \\(for | \\(not recognized| \\(consider|: was expecting \\(JSON String|`");
 
     private JsonInput() {}
 
@@ -27,17 +38,41 @@ public final class JsonInput {
                 .createParser(text);
     }
 
+    /**
+     * Returns the text of a request body in UTF-8, or in UTF-16 with a byte order mark. A parser would replace some invalid
+     * bytes, so that two different keys could become one.
+     */
+    public static String text(byte[] body) throws IOException {
+        BOMInputStream marked = TextReader.withoutMark(new ByteArrayInputStream(body));
+        Charset charset = TextReader.charsetOf(marked);
+        ByteBuffer bytes =
+                ByteBuffer.wrap(body).position(marked.hasBOM() ? marked.getBOM().length() : 0);
+        String text;
+        try {
+            text = charset.newDecoder().decode(bytes).toString();
+        } catch (CharacterCodingException _) {
+            throw new InvalidTextException(
+                    "the body is not valid " + charset + " at byte " + (bytes.position() + 1) + "; send it in UTF-8");
+        }
+        if (text.startsWith("\0") || text.startsWith("\0", 1)) {
+            throw new InvalidTextException(
+                    "the body has a NUL character; send it in UTF-8, or in UTF-16 with a byte order mark");
+        }
+        return text;
+    }
+
     /** Returns the cause of a syntax error, without the parser's advice for programmers. */
     public static String cause(JsonProcessingException error) {
         String message = String.valueOf(error.getOriginalMessage());
         if (error instanceof StreamConstraintsException) {
-            return "a JSON value is too long or nested too deeply";
+            return "a value is too long or nested too deeply";
         }
-        if (message.startsWith("Unexpected end-of-input")) {
-            return "the JSON is truncated: it ends within a value";
+        if (error instanceof MismatchedInputException) {
+            return "more text follows the first value";
         }
-        String cause = message.replaceFirst("(?s)(: enable `| \\(not recognized as| \\(for \\w+ starting at).*", "");
-        return "invalid JSON: " + cause.replaceFirst("(?s): was expecting \\(JSON String.*", "");
+        return message.startsWith("Unexpected end-of-input")
+                ? "the text is truncated"
+                : INTERNALS.split(message, 2)[0];
     }
 
     /** Returns why a string cannot be stored as UTF-8, or the empty string. JSON can escape half of a character. */

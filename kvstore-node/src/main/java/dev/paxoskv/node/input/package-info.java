@@ -1,6 +1,6 @@
 /**
- * Reads times and sizes as people type them, describes failed input and output, and escapes text for terminals. What could
- * be misread is rejected.
+ * Reads text, times and sizes as people write them, describes failed input and output, and escapes text for terminals. What
+ * could be misread is rejected.
  */
 @NullMarked
 package dev.paxoskv.node.input;

@@ -62,7 +62,7 @@ final class PackageTable {
                             "storage",
                             "snapshot",
                             "codec")),
-            entry("archive.s3", Set.of("archive", "proxy", "tls")),
+            entry("archive.s3", Set.of("archive", "input", "proxy", "tls")),
             entry("archive.encryption", Set.of("input")),
             entry("archive.location", Set.of("archive", "archive.s3", "archive.encryption", "storage", "snapshot")),
             entry("etcdclient", Set.of("input", "network", "tls", "host")),
@@ -395,8 +395,6 @@ final class PackageTable {
                             "config",
                             "input",
                             "service.auth",
-                            "archive.s3",
-                            "archive.encryption",
                             "proxy",
                             "cli")),
             entry(

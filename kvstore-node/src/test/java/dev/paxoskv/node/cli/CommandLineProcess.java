@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.storage.mvstore.ChildJvm;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.IOUtils;
 import picocli.CommandLine;
 
 /** Runs client commands in a process of their own, for tests of signals and environment variables. */
@@ -14,7 +15,7 @@ public final class CommandLineProcess {
 
     public static ProcessBuilder of(String... arguments) {
         return new ProcessBuilder(ChildJvm.command(
-                List.of(CommandLine.class, ObjectMapper.class, JsonFactory.class, JsonInclude.class),
+                List.of(CommandLine.class, ObjectMapper.class, JsonFactory.class, JsonInclude.class, IOUtils.class),
                 List.of(),
                 PaxosKv.class,
                 arguments));

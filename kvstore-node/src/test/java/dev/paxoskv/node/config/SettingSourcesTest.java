@@ -300,10 +300,10 @@ class SettingSourcesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        {"data": "größe", "rpc": "a:3000"}]              | line 2: byte 0xF6 is not valid UTF-8; save the text as UTF-8
+        {"data": "größe", "rpc": "a:3000"}]              | line 2: found a NUL character or a byte that is not valid UTF-8
         // a comment                                     | maybe a (non-standard) comment? at line 2
-        {"data": "a", "rpc": "a:3000"}] []               | found after value at line 2
-        {"data": "a", "rpc": "a:3000"}                   | expected close marker for Array at line 2
+        {"data": "a", "rpc": "a:3000"}] []               | more text follows the first value at line 2
+        {"data": "a", "rpc": "a:3000"}                   | the text is truncated at line 2
         """)
     void namesTheCauseOfAnInvalidClusterFile(String line, String cause) throws IOException {
         Path file = Files.writeString(directory.resolve("cluster.json"), "[\n" + line, StandardCharsets.ISO_8859_1);

@@ -3,9 +3,9 @@ package dev.paxoskv.node.imports;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.client.internal.input.InvalidTextException;
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
+import dev.paxoskv.node.input.InvalidTextException;
+import dev.paxoskv.node.input.TextReader;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.archive.encryption;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.input.TextReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.archive.s3;
 
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.archive.LocationException;
+import dev.paxoskv.node.input.TextReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

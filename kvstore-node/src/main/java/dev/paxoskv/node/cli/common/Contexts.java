@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.common;
 
-import dev.paxoskv.client.internal.input.InvalidTextException;
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.archive.SnapshotOutput;
 import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.input.InvalidTextException;
+import dev.paxoskv.node.input.TextReader;
 import dev.paxoskv.node.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

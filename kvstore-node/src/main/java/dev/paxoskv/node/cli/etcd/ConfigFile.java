@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.etcd;
 
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.config.ConfigException;
+import dev.paxoskv.node.input.TextReader;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

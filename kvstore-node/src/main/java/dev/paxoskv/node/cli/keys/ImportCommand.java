@@ -1,7 +1,6 @@
 package dev.paxoskv.node.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
@@ -16,6 +15,7 @@ import dev.paxoskv.node.imports.ExportReader;
 import dev.paxoskv.node.imports.ImportBatches;
 import dev.paxoskv.node.imports.ImportEntry;
 import dev.paxoskv.node.imports.InvalidExportException;
+import dev.paxoskv.node.input.TextReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

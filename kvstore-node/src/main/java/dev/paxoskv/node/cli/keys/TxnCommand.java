@@ -118,7 +118,7 @@ public final class TxnCommand extends ClientCommand {
             }
             return "";
         } catch (JsonProcessingException e) {
-            return JsonInput.cause(e);
+            return "invalid JSON: " + JsonInput.cause(e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cli.shell;
 
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -8,6 +7,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.TextInput;
 import dev.paxoskv.node.cli.usage.CommandWords;
+import dev.paxoskv.node.input.TextReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -10,7 +10,8 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.paxoskv.node.api.etcd.ElementLimits;
-import dev.paxoskv.node.input.JsonText;
+import dev.paxoskv.node.input.InvalidTextException;
+import dev.paxoskv.node.input.JsonInput;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
@@ -70,7 +71,7 @@ final class JsonRequests {
         Message empty = (Message)
                 Objects.requireNonNull(((PrototypeMarshaller<?>) method.getRequestMarshaller()).getMessagePrototype());
         try {
-            String text = JsonText.decode(body);
+            String text = JsonInput.text(body);
             if (text.isBlank()) {
                 return new Parsed(List.of(empty), 0);
             }
@@ -80,7 +81,7 @@ final class JsonRequests {
             long content =
                     messages.stream().mapToLong(Message::getSerializedSize).sum();
             return new Parsed(messages, content + parser.elements.bytes());
-        } catch (JsonText.InvalidException noText) {
+        } catch (InvalidTextException noText) {
             throw invalid(String.valueOf(noText.getMessage()));
         } catch (IOException malformed) {
             Matcher at = POSITION.matcher(String.valueOf(malformed.getMessage()));
@@ -205,7 +206,7 @@ final class JsonRequests {
         }
         return switch (field.getType()) {
             case MESSAGE -> message(parent.newBuilderForField(field), "the field " + field.getName());
-            case STRING -> scalar(field);
+            case STRING -> string(field, scalar(field));
             case BYTES -> bytes(field, scalar(field));
             case BOOL -> bool(field, scalar(field));
             case ENUM -> constant(field, scalar(field));
@@ -234,6 +235,14 @@ final class JsonRequests {
         if (field.getType() == FieldDescriptor.Type.BYTES
                 && (token != JsonToken.STRING || unquoted.isAmbiguous(field, text))) {
             throw invalid(field, "must be base64 in quotes");
+        }
+        return text;
+    }
+
+    private static String string(FieldDescriptor field, String text) {
+        String defect = JsonInput.defectOf(text);
+        if (!defect.isEmpty()) {
+            throw invalid(field, defect);
         }
         return text;
     }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.paxoskv.client.internal.input.Hosts;
-import dev.paxoskv.client.internal.input.TextReader;
+import dev.paxoskv.node.input.TextReader;
 import dev.paxoskv.node.proxy.ForwardProxy;
 import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.paxoskv.node.service.auth;
 
 import static dev.paxoskv.node.statemachine.AuthState.ROOT;
 
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.node.input.PasswordText;
+import dev.paxoskv.node.input.TextReader;
 import dev.paxoskv.node.replica.OwnWrites;
 import dev.paxoskv.node.replica.ReplicatedStore;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;

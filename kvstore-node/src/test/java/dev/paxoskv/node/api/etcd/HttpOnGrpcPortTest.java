@@ -185,6 +185,7 @@ class HttpOnGrpcPortTest {
         assertThat(send(request("/v3/auth/role/add").POST(HttpRequest.BodyPublishers.ofByteArray(latin)))
                         .body())
                 .contains("not valid UTF-8");
+        assertThat(post("/v3/auth/role/add", "{\"name\":\"\\ud83d\"}").body()).contains("only half of a character");
         assertThat(etcd.store.auth().roles()).isEmpty();
     }
 

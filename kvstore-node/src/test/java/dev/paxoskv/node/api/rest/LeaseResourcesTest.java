@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api.rest;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -100,14 +101,13 @@ class LeaseResourcesTest extends HttpTestBase {
     }
 
     @Test
-    void aBodyIsReadInItsDeclaredCharsetOrRejected() {
+    void aBodyThatIsNotUnicodeIsRejected() {
         String lease = succeeded(jsonRequest().body("\uFEFF{\"ttl\": 60}").post(LEASES))
                 .getString("id");
         byte[] latin = ("{\"lease\":\"" + lease + "\",\"value\":\"caf\u00e9\"}").getBytes(ISO_8859_1);
         assertThat(jsonRequest().body(latin).post(LOCK).asString()).contains("not valid UTF-8");
-        succeeded(request()
-                .contentType("application/json; charset=ISO-8859-1")
-                .body(latin)
+        succeeded(jsonRequest()
+                .body(new String(latin, ISO_8859_1).getBytes(UTF_16))
                 .post(LOCK));
         assertThat(succeeded(request().get(LOCK)).getString("value")).isEqualTo("caf\u00e9");
     }

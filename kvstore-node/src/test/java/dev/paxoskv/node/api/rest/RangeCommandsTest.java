@@ -50,7 +50,7 @@ class RangeCommandsTest extends CommandTestBase {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ``                           | standard input is empty
-            {"a":"Köln"}                 | line 1: byte 0xF6 is not valid UTF-8
+            {"a":"Köln"}                 | line 1: found a NUL character or a byte that is not valid UTF-8
             {"a":"\\udc00"}              | line 1: a string has \\udc00
             {"success":[],"success":[]}  | Duplicate field 'success'
             {"success":[                 | truncated

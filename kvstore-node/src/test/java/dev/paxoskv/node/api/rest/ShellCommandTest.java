@@ -52,7 +52,7 @@ class ShellCommandTest extends CommandTestBase {
         CommandLineRun run = CommandLineRun.withInput(script, "shell", "--endpoints", node.url());
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.ERROR);
-        assertThat(run.errors()).contains("standard input, line 2: byte 0xF6");
+        assertThat(run.errors()).contains("standard input, line 2: found a NUL character or a byte that is not valid");
         assertThat(node.requests()).containsExactly("PUT /api/v1/kv/a");
     }
 

@@ -3,9 +3,9 @@ package dev.paxoskv.node.cli.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.client.internal.input.TextReader;
 import dev.paxoskv.client.internal.tls.Pem;
 import dev.paxoskv.node.cli.Pipes;
+import dev.paxoskv.node.input.TextReader;
 import dev.paxoskv.node.tls.ClientTls;
 import dev.paxoskv.node.tls.TestCertificates;
 import java.nio.file.Files;

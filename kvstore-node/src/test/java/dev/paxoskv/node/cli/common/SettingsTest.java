@@ -143,7 +143,7 @@ class SettingsTest {
     @Test
     void rejectsContextsThatWouldBeMisread() {
         assertThatThrownBy(() -> edited("current=a\ncontext.a.user=zo\u00eb\n", ISO_8859_1))
-                .hasMessageContaining("line 2: byte 0xEB is not valid UTF-8");
+                .hasMessageContaining("line 2: found a NUL character or a byte that is not valid UTF-8");
         assertThatThrownBy(() ->
                         edited("current=a\ncontext.a.endpoint=b:1\n", UTF_8).endpointsOr("usual"))
                 .hasMessageContaining("unknown setting context.a.endpoint; expected one of endpoints");

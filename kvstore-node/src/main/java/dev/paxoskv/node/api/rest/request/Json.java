@@ -7,24 +7,21 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.paxoskv.client.internal.wire.Wire;
-import dev.paxoskv.node.input.JsonText;
+import dev.paxoskv.node.input.JsonInput;
 import io.quarkus.jackson.ObjectMapperCustomizer;
 import jakarta.inject.Singleton;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.regex.Pattern;
 
 /** Parses the JSON of requests within limits, and writes the records of answers by the rules of {@link Wire}. */
 @Singleton
@@ -34,9 +31,6 @@ public final class Json implements ObjectMapperCustomizer {
 
     /** For a condition, and an operation in each branch. */
     private static final int TOKENS_OF_OPERATION = 50;
-
-    /** Where a message of the parser turns to its own classes and settings. */
-    private static final Pattern INTERNALS = Pattern.compile(": enable | \\(for | \\(not recognized| \\(consider|`");
 
     /** Holds the mapper for bodies and raw routes, so that the start of a node does not wait for it. */
     private static final class Own {
@@ -100,8 +94,8 @@ public final class Json implements ObjectMapperCustomizer {
     /** Returns the text of a body. */
     static String text(byte[] body) {
         try {
-            return JsonText.decode(body);
-        } catch (JsonText.InvalidException invalid) {
+            return JsonInput.text(body);
+        } catch (IOException invalid) {
             throw Problem.invalid(String.valueOf(invalid.getMessage()));
         }
     }
@@ -114,24 +108,28 @@ public final class Json implements ObjectMapperCustomizer {
     static JsonNode parse(String text, int operations) {
         int tokens = Math.max(MAX_TOKENS, TOKENS_OF_OPERATION * operations);
         try {
-            return tokens == MAX_TOKENS || text.length() <= MAX_TOKENS
+            JsonNode json = tokens == MAX_TOKENS || text.length() <= MAX_TOKENS
                     ? Own.MAPPER.readTree(text)
                     : Own.MAPPER.reader().with(factory(tokens)).readTree(text);
+            if (text.contains("\\u")) {
+                requireWholeCharacters(json);
+            }
+            return json;
         } catch (StreamConstraintsException _) {
             throw Problem.invalid("the body exceeds the limits for JSON: it has more than " + MAX_DEPTH + " levels or "
                     + tokens + " elements, or a name or number is too long");
         } catch (JsonProcessingException malformed) {
             JsonLocation at = malformed.getLocation();
             String position = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-            throw Problem.invalid("the body is not valid JSON" + position + ": " + cause(malformed));
+            throw Problem.invalid("the body is not valid JSON" + position + ": " + JsonInput.cause(malformed));
         }
     }
 
-    private static String cause(JsonProcessingException malformed) {
-        return switch (malformed) {
-            case JsonEOFException _ -> "it is incomplete";
-            case MismatchedInputException _ -> "more text follows the first value";
-            default -> INTERNALS.split(malformed.getOriginalMessage(), 2)[0];
-        };
+    private static void requireWholeCharacters(JsonNode json) {
+        String defect = json.isTextual() ? JsonInput.defectOf(json.textValue()) : "";
+        if (!defect.isEmpty()) {
+            throw Problem.invalid("a string of the body " + defect);
+        }
+        json.forEach(Json::requireWholeCharacters);
     }
 }

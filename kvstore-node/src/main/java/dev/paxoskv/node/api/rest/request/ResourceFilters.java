@@ -1,13 +1,10 @@
 package dev.paxoskv.node.api.rest.request;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.paxoskv.node.admission.CallMemory;
 import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.service.metrics.RequestMetrics.Recorder;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpUtil;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -19,9 +16,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.lang.reflect.Method;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -80,7 +74,7 @@ public class ResourceFilters {
                 .emitter(resource -> exchange.readBody(
                         large ? exchanges.maxTransactionBytes() : MAX_BODY_BYTES,
                         body -> {
-                            if (passOn(inUnicode(body, routing.request()), large, request, exchange)) {
+                            if (passOn(body, large, request, exchange)) {
                                 resource.complete(null);
                             } else {
                                 resource.fail(Limit.REQUEST_BYTES.rejection());
@@ -121,23 +115,6 @@ public class ResourceFilters {
         if (request.getMethod().equals("OPTIONS")
                 && PROBES.contains(RequestTarget.pathOf(routing.request().uri()))) {
             request.setMethod("GET");
-        }
-    }
-
-    /** Converts a body that is not UTF-8 if its {@code Content-Type} declares another charset, such as ISO-8859-1. */
-    private static byte[] inUnicode(byte[] body, HttpServerRequest request) {
-        String type = request.getHeader(HttpHeaderNames.CONTENT_TYPE);
-        Charset declared = HttpUtil.getCharset(type == null ? null : type.replace("\"", ""), UTF_8);
-        if (declared.name().startsWith("UTF-") || Utf8.textOrNull(body) != null) {
-            return body;
-        }
-        try {
-            return declared.newDecoder()
-                    .decode(ByteBuffer.wrap(body))
-                    .toString()
-                    .getBytes(UTF_8);
-        } catch (CharacterCodingException _) {
-            return body; // JsonBody reports the invalid byte
         }
     }
 

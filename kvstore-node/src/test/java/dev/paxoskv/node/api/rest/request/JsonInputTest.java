@@ -10,11 +10,11 @@ import dev.paxoskv.client.internal.wire.AlsoNumber;
 import dev.paxoskv.client.internal.wire.Texts;
 import dev.paxoskv.client.model.Bytes;
 import java.nio.charset.Charset;
-import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** JSON bodies as editors and shells produce them. */
@@ -45,13 +45,19 @@ class JsonInputTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void readsUnicodeWithAndWithoutAByteOrderMark(String charset) {
-        for (String mark : List.of("", "\uFEFF")) {
-            byte[] body = (mark + "{\"value\": \"" + TEXT + "\"}\r\n").getBytes(Charset.forName(charset));
-            assertThat(value(body)).isEqualTo(TEXT.getBytes(UTF_8));
-            assertThat(texts(body).value()).isEqualTo(TEXT);
-        }
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
+    void followsAByteOrderMark(String charset, boolean hasMark) {
+        String json = (hasMark ? "\uFEFF" : "") + "{\"value\": \"" + TEXT + "\"}\r\n";
+        byte[] body = json.getBytes(Charset.forName(charset));
+        assertThat(value(body)).isEqualTo(TEXT.getBytes(UTF_8));
+        assertThat(texts(body).value()).isEqualTo(TEXT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void guessesNoEncoding(String charset) {
+        byte[] body = "{\"value\": \"a\"}".getBytes(Charset.forName(charset));
+        assertThat(rejection(() -> value(body))).contains("in UTF-16 with a byte order mark");
     }
 
     @Test
@@ -65,8 +71,8 @@ class JsonInputTest {
     @ValueSource(strings = {"\\ud83d", "\\ude00", "\\ud83dx", "\\ud83d\\ud83d", "\\ude00\\ud83d", "\\\\\\ud83d"})
     void rejectsHalfOfASurrogatePair(String escaped) {
         byte[] body = ("{\"value\":\"" + escaped + "\"}").getBytes(UTF_8);
-        assertThat(rejection(() -> value(body))).contains("surrogate pair");
-        assertThat(rejection(() -> texts(body))).contains("surrogate pair");
+        assertThat(rejection(() -> value(body))).contains("only half of a character");
+        assertThat(rejection(() -> texts(body))).contains("only half of a character");
     }
 
     @Test

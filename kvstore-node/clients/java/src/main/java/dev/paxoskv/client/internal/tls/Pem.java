@@ -1,7 +1,6 @@
 package dev.paxoskv.client.internal.tls;
 
 import dev.paxoskv.client.internal.input.SmallFiles;
-import dev.paxoskv.client.internal.input.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -224,13 +223,9 @@ public final class Pem {
         return blocks;
     }
 
-    /** The blocks are ASCII, and the comments between them may have any encoding. */
+    /** The blocks are ASCII, so they are the same in each encoding without its zero bytes. Other text is ignored. */
     private static String text(byte[] content) {
-        try (TextReader text = new TextReader(new ByteArrayInputStream(content), "PEM")) {
-            return text.readRest(MAX_BYTES);
-        } catch (IOException notUnicode) {
-            return new String(content, StandardCharsets.ISO_8859_1);
-        }
+        return new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
     }
 
     private static byte[] content(Path file) throws TlsException {

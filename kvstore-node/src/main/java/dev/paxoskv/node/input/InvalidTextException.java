@@ -1,4 +1,4 @@
-package dev.paxoskv.client.internal.input;
+package dev.paxoskv.node.input;
 
 import java.io.IOException;
 

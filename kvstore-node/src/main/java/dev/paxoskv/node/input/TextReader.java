@@ -1,50 +1,60 @@
-package dev.paxoskv.client.internal.input;
+package dev.paxoskv.node.input;
 
+import dev.paxoskv.client.internal.input.SmallFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.file.Files;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.Charsets;
+import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads text as editors and shells save it: UTF-8 or UTF-16, with or without a byte order mark, with any line end.
+ * Reads text as editors and shells save it: UTF-8, or UTF-16 if a byte order mark says so, with any line end.
  *
  * <p>The mark is dropped, and CR LF and CR become LF. Invalid bytes and NUL characters cause an
  * {@link InvalidTextException} with the source and the line, after all text before them was returned. The reader buffers
- * a fixed amount, and returns a line as soon as it has arrived. It is not thread-safe.
+ * a fixed amount. It is not thread-safe.
  */
 public final class TextReader extends Reader {
     private static final int BUFFER_SIZE = 8192;
-    private static final int BYTES_TO_DETECT = 4;
-    private static final char BYTE_ORDER_MARK = 0xFEFF;
 
-    private final InputStream in;
+    private final Reader in;
+    private final Charset charset;
     private final String source;
-    private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE).limit(0);
     private final CharBuffer chars = CharBuffer.allocate(BUFFER_SIZE).limit(0);
-    private @Nullable CharsetDecoder decoder;
-    private boolean ended;
-    private boolean started;
     private boolean afterCarriageReturn;
     private long line = 1;
     private long lineOfLastChar;
 
     /** @param source the name of the stream in messages, such as {@code standard input} */
-    public TextReader(InputStream in, String source) {
-        this.in = in;
+    public TextReader(InputStream bytes, String source) throws IOException {
+        BOMInputStream unmarked = withoutMark(bytes);
+        this.charset = charsetOf(unmarked);
         this.source = source;
+        // a decoder that throws would lose the text before an invalid byte, and with it the number of the line
+        this.in = new InputStreamReader(
+                unmarked,
+                charset.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith("\0"));
     }
 
-    /** Opens a file. */
-    public static TextReader open(Path file) throws IOException {
-        return new TextReader(Files.newInputStream(file), file.toString());
+    static BOMInputStream withoutMark(InputStream bytes) throws IOException {
+        return BOMInputStream.builder()
+                .setInputStream(bytes)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+    }
+
+    static Charset charsetOf(BOMInputStream bytes) throws IOException {
+        return Charsets.toCharset(bytes.getBOMCharsetName(), StandardCharsets.UTF_8);
     }
 
     /** Reads a whole file of at most {@code maxChars} characters. A pipe is {@linkplain SmallFiles read once}. */
@@ -90,7 +100,7 @@ public final class TextReader extends Reader {
 
     @Override
     public int read() throws IOException {
-        while (chars.hasRemaining() || decode()) {
+        while (chars.hasRemaining() || fill()) {
             int c = take();
             if (c >= 0) {
                 return c;
@@ -129,10 +139,10 @@ public final class TextReader extends Reader {
     private int take() throws InvalidTextException {
         char c = chars.get();
         if (c == 0) {
-            throw invalid("found a NUL character, so this is not text; save it as UTF-8");
+            throw invalid("found a NUL character or a byte that is not valid " + charset
+                    + "; save the text as UTF-8, or as UTF-16 with a byte order mark");
         }
-        boolean dropped = (c == BYTE_ORDER_MARK && !started) || (c == '\n' && afterCarriageReturn);
-        started = true;
+        boolean dropped = c == '\n' && afterCarriageReturn;
         afterCarriageReturn = c == '\r';
         if (dropped) {
             return -1;
@@ -145,49 +155,11 @@ public final class TextReader extends Reader {
         return c;
     }
 
-    /** Decodes at least one character; returns false at the end of the text. */
-    private boolean decode() throws IOException {
-        CharsetDecoder current = decoder();
-        while (true) {
-            CoderResult result = current.decode(bytes, chars.clear(), ended);
-            if (chars.flip().hasRemaining()) {
-                return true;
-            }
-            if (result.isError()) {
-                throw invalid("byte 0x%02X is not valid %s; save the text as UTF-8"
-                        .formatted(bytes.get(bytes.position()), current.charset()));
-            }
-            if (ended) {
-                return false;
-            }
-            fill();
-        }
-    }
-
-    private CharsetDecoder decoder() throws IOException {
-        if (decoder == null) {
-            while (!ended && bytes.remaining() < BYTES_TO_DETECT && !holdsWholeLine()) {
-                fill();
-            }
-            decoder = Encoding.of(bytes).newDecoder();
-        }
-        return decoder;
-    }
-
-    /** Whether a short line was typed, after which a terminal sends nothing more. */
-    private boolean holdsWholeLine() {
-        return bytes.hasRemaining() && bytes.get(bytes.limit() - 1) == '\n';
-    }
-
-    private void fill() throws IOException {
-        bytes.compact();
-        try {
-            int count = in.read(bytes.array(), bytes.position(), bytes.remaining());
-            ended = count < 0;
-            bytes.position(bytes.position() + Math.max(count, 0));
-        } finally {
-            bytes.flip();
-        }
+    /** Returns false at the end of the text. */
+    private boolean fill() throws IOException {
+        int count = in.read(chars.array());
+        chars.position(0).limit(Math.max(count, 0));
+        return count >= 0;
     }
 
     private InvalidTextException invalid(String problem) {

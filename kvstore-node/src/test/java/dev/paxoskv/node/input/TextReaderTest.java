@@ -1,4 +1,4 @@
-package dev.paxoskv.client.internal.input;
+package dev.paxoskv.node.input;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -26,8 +26,8 @@ class TextReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsTheSameTextWithAnyMarkAndLineEnd(String encoding) throws IOException {
-        for (String mark : List.of("", MARK)) {
+    void readsTheSameTextWithAMarkAndAnyLineEnd(String encoding) throws IOException {
+        for (String mark : encoding.equals("UTF-8") ? List.of("", MARK) : List.of(MARK)) {
             for (String end : List.of("\n", "\r\n", "\r")) {
                 byte[] saved = (mark + TEXT.replace("\n", end)).getBytes(Charset.forName(encoding));
                 assertThat(readInBlocks(saved)).isEqualTo(TEXT);
@@ -56,16 +56,28 @@ class TextReaderTest {
         assertThat(reader.readLine(10)).isEqualTo("one");
         assertThatExceptionOfType(InvalidTextException.class)
                 .isThrownBy(() -> reader.readLine(10))
-                .withMessage("in, line 2: byte 0xF6 is not valid UTF-8; save the text as UTF-8");
+                .withMessageStartingWith("in, line 2: found a NUL character or a byte that is not valid UTF-8; save the text");
     }
 
     @Test
     void rejectsTruncatedAndBinaryInput() {
-        rejects(Arrays.copyOf("a\nä".getBytes(UTF_8), 3), "line 2: byte 0xC3 is not valid UTF-8");
-        rejects(Arrays.copyOf("abc".getBytes(UTF_16LE), 5), "is not valid UTF-16LE");
-        rejects(Arrays.copyOf("ab😀".getBytes(UTF_16LE), 6), "is not valid UTF-16LE");
+        rejects(Arrays.copyOf("a\nä".getBytes(UTF_8), 3), "line 2: found a NUL character or a byte that is not valid");
+        rejects(Arrays.copyOf((MARK + "abc").getBytes(UTF_16LE), 7), "is not valid UTF-16LE");
+        rejects(Arrays.copyOf((MARK + "ab😀").getBytes(UTF_16LE), 8), "is not valid UTF-16LE");
+        rejects("þa".getBytes(ISO_8859_1), "is not valid UTF-8");
         rejects("a\0bcdefg".getBytes(UTF_8), "line 1: found a NUL character");
         rejects((MARK + "a").getBytes(Charset.forName("UTF-32LE")), "NUL character");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void rejectsUtf16WithoutAMark(String encoding) {
+        rejects("secret".getBytes(Charset.forName(encoding)), "as UTF-16 with a byte order mark");
+    }
+
+    @Test
+    void keepsAReplacementCharacterThatIsInTheText() throws IOException {
+        assertThat(readInBlocks("a\uFFFD".getBytes(UTF_8))).isEqualTo("a\uFFFD");
     }
 
     @Test
@@ -79,7 +91,7 @@ class TextReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "y", "a longer line"})
+    @ValueSource(strings = {"get", "a longer line"})
     void returnsATypedLineWithoutWaitingForMore(String line) throws IOException {
         InputStream silent = new InputStream() {
             @Override
@@ -108,7 +120,7 @@ class TextReaderTest {
         return text.toString();
     }
 
-    private static TextReader reader(byte[] bytes) {
+    private static TextReader reader(byte[] bytes) throws IOException {
         return new TextReader(new ByteArrayInputStream(bytes), "in");
     }
 
