@@ -10,7 +10,6 @@ import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFac
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
 import dev.paxoskv.node.archive.encryption.KeyMismatchException.Kind;
 import java.io.BufferedInputStream;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.apache.commons.io.output.CloseShieldOutputStream;
 
 /**
  * Encrypts and decrypts streams.
@@ -47,7 +47,7 @@ public final class Age {
         try {
             return Channels.newOutputStream(new StandardEncryptingChannelFactory()
                     .newEncryptingChannel(
-                            Channels.newChannel(new KeptOpen(out)),
+                            Channels.newChannel(CloseShieldOutputStream.wrap(out)),
                             List.of(key.writer(), _ -> List.of(new Label(key.id())))));
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot encrypt: " + e.getMessage(), e);
@@ -155,20 +155,6 @@ public final class Age {
         public byte[] getBody() {
             return new byte[0];
         }
-    }
-
-    private static final class KeptOpen extends FilterOutputStream {
-        KeptOpen(OutputStream out) {
-            super(out);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            out.write(bytes, offset, length);
-        }
-
-        @Override
-        public void close() {}
     }
 
     private static final class Decrypted extends InputStream {

@@ -1,11 +1,11 @@
 package dev.paxoskv.node.archive.location;
 
 import dev.paxoskv.node.archive.SnapshotOutput;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
 
 /** The location {@code -}: standard input for a reader, and standard output for a writer. Both stay open. */
 record StandardStreams(InputStream in, PrintStream out) implements SnapshotLocation {
@@ -44,10 +44,7 @@ record StandardStreams(InputStream in, PrintStream out) implements SnapshotLocat
 
     @Override
     public InputStream read() {
-        return new FilterInputStream(in) {
-            @Override
-            public void close() {}
-        };
+        return CloseShieldInputStream.wrap(in);
     }
 
     @Override

@@ -3,9 +3,6 @@ package dev.paxoskv.node.cli.offline;
 import dev.paxoskv.node.cli.common.ProgressBar;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
-import java.io.FilterInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 
 /** Shows the progress with a snapshot of etcd in bytes, because it does not begin with its number of versions. */
 final class ByteProgress {
@@ -19,18 +16,6 @@ final class ByteProgress {
     private void advance(long bytes) {
         done += bytes;
         bar.show(done);
-    }
-
-    /** Counts the blocks that are read from a stream. */
-    InputStream of(InputStream stream) {
-        return new FilterInputStream(stream) {
-            @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
-                int count = super.read(into, offset, length);
-                advance(Math.max(0, count));
-                return count;
-            }
-        };
     }
 
     /** Counts the keys and values that a sink receives, which are less than their pages. */

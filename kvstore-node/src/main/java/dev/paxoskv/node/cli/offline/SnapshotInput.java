@@ -10,6 +10,7 @@ import dev.paxoskv.node.archive.location.SnapshotLocation;
 import dev.paxoskv.node.archive.location.Unpacked;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.CountedInput;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.HashCheckOption;
 import dev.paxoskv.node.cli.common.ProgressBar;
@@ -193,7 +194,7 @@ public final class SnapshotInput {
 
     private EtcdSnapshot copy(WorkDirectory work, Console console) throws IOException {
         try (ProgressBar bar = new ProgressBar(console, "bytes copied", EtcdSnapshot.usedBytes(content))) {
-            return EtcdSnapshot.copyOf(Unpacked.buffered(new ByteProgress(bar).of(content)), work.path());
+            return EtcdSnapshot.copyOf(Unpacked.buffered(new CountedInput(content, bar::show)), work.path());
         }
     }
 

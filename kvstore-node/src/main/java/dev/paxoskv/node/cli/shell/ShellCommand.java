@@ -8,7 +8,6 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.TextInput;
 import dev.paxoskv.node.cli.usage.CommandWords;
 import dev.paxoskv.node.input.TextReader;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Iterator;
@@ -66,7 +65,7 @@ public final class ShellCommand extends ClientCommand {
     }
 
     private int prompt() throws IOException {
-        Commands commands = commandsOn.apply(new Console(new KeptOpen(console.in()), console.out(), console.err()));
+        Commands commands = commandsOn.apply(console);
         try (Prompt prompt = Prompt.open(new Completer(commands, endpoints))) {
             for (String line = prompt.readLine(); line != null && !isEnd(line); line = prompt.readLine()) {
                 Iterator<String> pasted = line.lines().iterator();
@@ -142,15 +141,5 @@ public final class ShellCommand extends ClientCommand {
         public int read(byte[] target, int offset, int length) throws IOException {
             return read();
         }
-    }
-
-    /** The standard input of the commands at the prompt, which needs it again after them. */
-    private static final class KeptOpen extends FilterInputStream {
-        KeptOpen(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public void close() {}
     }
 }
