@@ -9,6 +9,7 @@ import dev.paxoskv.node.etcdclient.StoreAccess;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
 import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.scope.Parallel;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.URI;

@@ -11,6 +11,7 @@ import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreAccess;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
+import dev.paxoskv.node.scope.Parallel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

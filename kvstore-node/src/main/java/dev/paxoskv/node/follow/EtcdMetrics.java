@@ -1,6 +1,7 @@
 package dev.paxoskv.node.follow;
 
 import dev.paxoskv.node.follow.EtcdMembers.Running;
+import dev.paxoskv.node.scope.Parallel;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;

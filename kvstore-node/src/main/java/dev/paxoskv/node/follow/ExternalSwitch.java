@@ -4,6 +4,7 @@ import dev.paxoskv.etcd.CutoverEvidence;
 import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.StatusRequest;
 import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.scope.Parallel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

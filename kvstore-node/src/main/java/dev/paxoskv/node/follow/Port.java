@@ -1,6 +1,7 @@
 package dev.paxoskv.node.follow;
 
 import dev.paxoskv.client.internal.http.Endpoints;
+import dev.paxoskv.node.scope.Parallel;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreAccess;
 import dev.paxoskv.node.etcdclient.StoreFailure;
+import dev.paxoskv.node.scope.Parallel;
 import io.grpc.Status;
 import java.net.URI;
 import java.time.Duration;

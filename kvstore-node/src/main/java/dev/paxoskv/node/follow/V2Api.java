@@ -5,6 +5,7 @@ import dev.paxoskv.etcd.StatusRequest;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.etcdclient.StoreMember;
 import dev.paxoskv.node.follow.EtcdMembers.Running;
+import dev.paxoskv.node.scope.Parallel;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;

@@ -16,6 +16,7 @@ import dev.paxoskv.node.cli.common.TlsClientOptions;
 import dev.paxoskv.node.cli.login.LoginOptions;
 import dev.paxoskv.node.cli.usage.Quantities;
 import dev.paxoskv.node.restclient.ClusterAccess;
+import dev.paxoskv.node.scope.Parallel;
 import dev.paxoskv.node.tls.ClientTls;
 import java.io.IOException;
 import java.net.URI;
@@ -185,7 +186,7 @@ public final class EndpointOptions implements ClusterAccess {
     /** Calls a function for all nodes at the same time. Asks for a missing password before, and not for each node. */
     public <R> List<R> askEach(List<URI> nodes, Function<URI, R> function) {
         askForLogin();
-        return Parallel.map(nodes, function);
+        return Parallel.map(nodes.stream(), function);
     }
 
     /** Sends a request to one node and returns the response, regardless of its status. */

@@ -1,17 +1,18 @@
-package dev.paxoskv.node.follow;
+package dev.paxoskv.node.scope;
 
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Asks several addresses at once, so that their timeouts do not add up in a pause. */
-final class Parallel {
+/** Asks several addresses at once, so that their timeouts do not add up. */
+public final class Parallel {
     private static final int MOST = 32;
 
     private Parallel() {}
 
-    static <T, R> List<R> map(Stream<T> inputs, Function<T, R> question) {
+    /** Returns the answers in the order of the inputs. */
+    public static <T, R> List<R> map(Stream<T> inputs, Function<T, R> question) {
         return inputs.gather(Gatherers.mapConcurrent(MOST, question)).toList();
     }
 }
