@@ -11,7 +11,6 @@ import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,6 @@ final class ExportEntries {
             "revision");
 
     private static final Set<String> CONSUL_FIELDS = Set.of("key", "flags", "value", "namespace", "partition");
-    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]+={0,2}");
 
     private static final int MOST_NAMED = 10;
 
@@ -54,50 +52,9 @@ final class ExportEntries {
                 || field.equals("keys");
     }
 
-    /** Whether an object has a field that suggests Consul or etcd. */
+    /** Whether an object has a field of Consul or etcd that {@code paxoskv export} does not write. */
     static boolean hasForeignField(Item item) {
         return Stream.of("flags", "create_revision", "mod_revision", "version").anyMatch(item.fields()::has);
-    }
-
-    /** Whether the content of such an object can be that of Consul or etcd. */
-    static boolean mayBeEncoded(Item item) {
-        JsonNode fields = item.fields();
-        String key = fields.path("key").asText("");
-        String value = fields.path("value").asText("");
-        boolean hasRevisions = fields.path("create_revision").isNumber()
-                && fields.path("mod_revision").isNumber();
-        return (value.isEmpty() || isBase64(value))
-                && (fields.has("flags") || (hasRevisions ? isBase64(key) : isEncodedText(key)));
-    }
-
-    private static boolean isBase64(String text) {
-        return text.length() % 4 == 0 && BASE64.matcher(text).matches();
-    }
-
-    /** Returns the format that the fields of an object suggest. */
-    static ExportFormat formatOf(Item item) throws InvalidExportException {
-        JsonNode fields = item.fields();
-        if (fields.has("flags")) {
-            return ExportFormat.CONSUL;
-        }
-        JsonNode revision = fields.has("mod_revision") ? fields.path("mod_revision") : fields.path("create_revision");
-        if (revision.isNumber() || fields.path("version").isNumber()) {
-            return ExportFormat.ETCD;
-        }
-        // etcd's JSON gateway writes revisions as strings, as PaxosKV does
-        if (revision.isTextual() && isEncodedText(fields.path("key").asText())) {
-            throw item.invalid("the key can be text or base64; add --format paxoskv or --format etcd");
-        }
-        return ExportFormat.PAXOSKV;
-    }
-
-    private static boolean isEncodedText(String text) {
-        if (!isBase64(text)) {
-            return false;
-        }
-        return new String(Base64.getDecoder().decode(text), UTF_8)
-                .chars()
-                .noneMatch(c -> c == '\ufffd' || Character.isISOControl(c));
     }
 
     ImportEntry of(Item item, ExportFormat format) throws InvalidExportException {

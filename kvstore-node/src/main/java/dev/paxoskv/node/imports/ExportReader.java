@@ -34,7 +34,6 @@ public final class ExportReader {
     private final String name;
     private final Options options;
     private final ObjLongConsumer<ImportEntry> receiver;
-    private final LineFormats lineFormats;
     private final ExportEntries entries = new ExportEntries();
     private final List<ImportEntry> withoutValue = new ArrayList<>();
     private final List<Long> theirPositions = new ArrayList<>();
@@ -53,7 +52,7 @@ public final class ExportReader {
     /**
      * How to read.
      *
-     * @param format null to recognize it
+     * @param format null to take it from the outer shape
      * @param skip the position of the last entry that is not passed on
      * @param partial whether to accept an export that lacks keys
      * @param leased what to do with the keys that had a lease
@@ -64,7 +63,6 @@ public final class ExportReader {
         this.name = name;
         this.options = options;
         this.receiver = receiver;
-        lineFormats = new LineFormats(options.partial(), this::accept);
     }
 
     /**
@@ -167,15 +165,13 @@ public final class ExportReader {
             complete = isEnd(item); // another export may follow
             if (!complete) {
                 keys++;
-                acceptLine(item, previous);
+                accept(item, formatOf(item, ExportFormat.PAXOSKV, !ExportEntries.hasForeignField(item)), previous);
                 continue;
             }
-            lineFormats.endOfExport(item);
             checkCount(item, keys, unread);
             keys = 0;
             unread = 0;
         }
-        lineFormats.endOfInput();
         if (!complete && !options.partial()) {
             throw new InvalidExportException(
                     previous == 0
@@ -195,12 +191,19 @@ public final class ExportReader {
         }
     }
 
-    private void acceptLine(Item item, long line) throws InvalidExportException {
+    /**
+     * The outer shape of the input tells its format. Tools such as {@code jq} change that shape, and text can look like
+     * base64, so an entry that does not fit needs the option.
+     */
+    private ExportFormat formatOf(Item item, ExportFormat ofShape, boolean fits) throws InvalidExportException {
         if (options.format() != null) {
-            accept(item, options.format(), line);
-        } else {
-            lineFormats.add(item, line);
+            return options.format();
         }
+        if (!fits) {
+            throw item.invalid("the entry can be text or base64; add --format paxoskv for text, or --format consul or"
+                    + " --format etcd for their exports");
+        }
+        return ofShape;
     }
 
     private static boolean isEnd(Item item) {
@@ -208,22 +211,14 @@ public final class ExportReader {
         return fields.path("end").asBoolean() && !fields.has("key") && !fields.has("key_base64");
     }
 
-    /** Other programs write arrays too, so the fields must show that the values are base64. */
     private void readArray(JsonSource json) throws IOException {
         while (json.parser().nextToken() != JsonToken.END_ARRAY) {
             Item item = json.item();
             if (isEnd(item)) {
                 continue;
             }
-            ExportFormat format = options.format() != null ? options.format() : ExportEntries.formatOf(item);
-            if (options.format() == null
-                    && (format == ExportFormat.PAXOSKV
-                            || (format == ExportFormat.ETCD && number == 0 && !ExportEntries.mayBeEncoded(item)))
-                    && item.fields().has("value")) {
-                throw item.invalid("without Consul's field \"flags\", the value can be text or base64; add --format"
-                        + " paxoskv for text, or --format consul");
-            }
-            accept(item, format, ++number);
+            boolean fits = item.fields().has("flags") || !item.fields().has("value");
+            accept(item, formatOf(item, ExportFormat.CONSUL, fits), ++number);
         }
     }
 

@@ -124,13 +124,15 @@ class ExportReaderTest {
         assertThat(read(lacking, "--partial").exitCode()).isZero();
     }
 
-    @Test
-    void aLastLineDoesNotDecideBetweenTextAndBase64() {
-        String lines = "{\"key\":\"a\",\"flags\":0,\"value\":\"Yg==\"}\n{\"end\":true}";
+    @ParameterizedTest
+    @ValueSource(strings = {"flags", "version", "create_revision", "mod_revision"})
+    void aLineWithAFieldOfConsulOrEtcdNeedsItsFormat(String field) {
+        String line = "{\"key\":\"a\",\"" + field + "\":1,\"value\":\"Yg==\"}\n";
 
-        assertThat(read(lines, "").errors()).contains("can be text or base64");
-        assertThat(read(lines, "--format consul").text()).startsWith("a\tb\n");
-        assertThat(read(lines.replace("Yg==", "hello"), "").text()).startsWith("a\thello\n");
+        assertThat(read(line, "--partial").errors()).contains("line 1: the entry can be text or base64");
+        assertThat(read(line + "{\"end\":true}", "").exitCode()).isEqualTo(ExitCode.ERROR);
+        assertThat(read(line, "--partial --format paxoskv").text()).startsWith("a\tYg==\n");
+        assertThat(read(line.replace(field, "note"), "--partial").text()).startsWith("a\tYg==\n");
     }
 
     @Test
@@ -144,23 +146,15 @@ class ExportReaderTest {
     }
 
     @Test
-    void asksForTheFormatIfTooManyLinesWouldWaitForTheEnd() {
-        String lines = "{\"key\":\"a\",\"flags\":0,\"value\":\"Yg==\"}\n".repeat(10_002);
-
-        assertThat(read(lines, "--partial").text()).endsWith("a\tb\nwould import 10002 keys\n");
-        assertThat(read(lines + "{\"end\":true}", "").errors()).contains("can be text or base64");
-    }
-
-    @Test
     void rejectsBytesThatAreNotUtf8() {
         assertThat(read(OWN.getBytes(ISO_8859_1), "").errors()).contains("line 2: found a NUL character or a byte that is not valid UTF-8");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"key":"a","flags":0,"value":"MTI="}                  | --partial                  | a=12
-            {"key":"YQ==","mod_revision":2,"value":"MTI="}        | --partial                  | a=12
-            {"key":"name","mod_revision":"2","value":"MTI="}      | --partial                  | name=MTI=
+            {"key":"a","flags":0,"value":"MTI="}                  | --partial --format consul  | a=12
+            [{"key":"YQ==","mod_revision":2,"value":"MTI="}]      | --format etcd              | a=12
+            {"key":"name","value":"MTI="}                         | --partial                  | name=MTI=
             {"key":"YQ==","mod_revision":"2","value":"MTI="}      | --partial --format etcd    | a=12
             [{"key":"a","value":"MTI="}]                          | --format consul            | a=12
             [{"key":"a","value":"MTI="}]                          | --format paxoskv           | a=MTI=
@@ -188,12 +182,12 @@ class ExportReaderTest {
             {"key":"a","value":80}                                | "value" is a number
             {"key":"","value":"b"}                                | the key is empty
             {"Key":"a","value":"b"}                               | unknown field "Key"
-            [{"key":"mode","value":"true","version":1}]           | the value can be text or base64
+            [{"key":"mode","value":"true","version":1}]           | the entry can be text or base64
             {"key":"a","value":"b","value_base64":"Yg=="}         | found both "value" and "value_base64"
             {"key":"a","value":"\\ud83d"}                         | "value" has \\ud83d, which is only half of a character
-            {"key":"YQ==","mod_revision":"2","value":"Yg=="}      | the key can be text or base64
+            {"key":"YQ==","mod_revision":"2","value":"Yg=="}      | the entry can be text or base64
             ["a"]                                                 | found a string
-            [{"key":"a","value":"Yg=="}]                          | the value can be text or base64
+            [{"key":"a","value":"Yg=="}]                          | the entry can be text or base64
             [{"key":"a","flags":0,"value":"hello"}]               | "value" is not valid base64
             [{"LockIndex":0,"Key":"a","Flags":0,"Value":"Yg=="}]  | Consul's HTTP API
             [{"key":"a","flags":0,"value":"","namespace":"x"},{"key":"a","flags":0,"value":""}] | several Consul namespaces

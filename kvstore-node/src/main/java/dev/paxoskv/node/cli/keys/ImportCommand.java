@@ -82,8 +82,8 @@ public final class ImportCommand extends ClientCommand {
     @Option(
             names = "--format",
             paramLabel = "SOURCE",
-            description = "'paxoskv', 'consul' or 'etcd'. By default, the command detects the format, and asks for"
-                    + " this option if it cannot.")
+            description = "'paxoskv', 'consul' or 'etcd'. Needed only for input that is not an unchanged export,"
+                    + " such as lines that jq made of one.")
     private @Nullable ExportFormat format;
 
     @Option(names = "--dry-run", description = "Check the file and print its keys and values. Needs no cluster.")
