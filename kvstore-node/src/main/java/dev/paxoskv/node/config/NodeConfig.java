@@ -42,7 +42,6 @@ import java.util.function.Consumer;
  * @param hasGrpcOnHttpPort whether its HTTP port serves gRPC
  * @param hasGateway whether its client ports serve etcd's JSON gateway
  * @param pingInterval the shortest time between two pings of a gRPC client that it permits
- * @param decompressesBodies whether REST decompresses bodies
  * @param clientUrls the URLs that etcd's clients get for it; empty if they follow from its address
  * @param tls how it secures its ports for clients; empty for plain text
  * @param peerTls how it secures connections between members; empty for plain text
@@ -78,7 +77,6 @@ public record NodeConfig(
         boolean hasGrpcOnHttpPort,
         boolean hasGateway,
         Duration pingInterval,
-        boolean decompressesBodies,
         List<String> clientUrls,
         Optional<TlsOptions> tls,
         Optional<TlsOptions> peerTls,
@@ -145,7 +143,6 @@ public record NodeConfig(
                     settings.grpcOnHttpPort(),
                     settings.grpcGateway(),
                     settings.grpcKeepaliveMinTime(),
-                    settings.decompressBodies(),
                     NamedMembers.clientUrls(settings),
                     tls.clients(),
                     tls.peers(),

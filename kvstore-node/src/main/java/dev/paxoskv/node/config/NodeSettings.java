@@ -166,14 +166,6 @@ public interface NodeSettings {
     Duration grpcKeepaliveMinTime();
 
     /**
-     * Whether the REST API decompresses a request body that has a {@code Content-Encoding}. Otherwise the node
-     * rejects such a request.
-     */
-    @WithDefault("false")
-    @WithConverter(StrictBoolean.class)
-    boolean decompressBodies();
-
-    /**
      * The storage engine: {@code mvstore} or {@code memory}. With {@code memory}, the node loses all data when it
      * stops.
      */

@@ -250,7 +250,6 @@ public final class NodeCommand implements Callable<Integer> {
         }
         limitEarlyLog();
         NodeConfig config = config();
-        System.setProperty("decompress-bodies.enabled", Boolean.toString(config.decompressesBodies()));
         rejectDataOfEtcd(config.dataDirectory(), config);
         check.accept(config);
         requireProtection(config);

@@ -47,17 +47,7 @@ class KeyRoutesTest extends HttpTestBase {
 
     @Test
     void aCompressedBodyIsDecodedOrRejected() throws IOException {
-        assertRejected("gzip", gzip(new byte[1]), 415);
         assertStored("UTF-8", new byte[1], new byte[1]);
-        System.setProperty("decompress-bodies.enabled", "true");
-        try {
-            assertDecompression();
-        } finally {
-            System.clearProperty("decompress-bodies.enabled");
-        }
-    }
-
-    private void assertDecompression() throws IOException {
         byte[] hello = "hello".getBytes(ISO_8859_1);
         ByteArrayOutputStream deflated = new ByteArrayOutputStream();
         try (OutputStream out = new DeflaterOutputStream(deflated)) {

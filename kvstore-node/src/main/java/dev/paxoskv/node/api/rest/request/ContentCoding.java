@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
-import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Undoes the {@code Content-Encoding} of a body or rejects the body, so that readers get the value that the writer meant. */
 final class ContentCoding {
@@ -34,11 +33,6 @@ final class ContentCoding {
         if (NONE.contains(coding)) {
             return body;
         }
-        if (!ConfigProvider.getConfig()
-                .getOptionalValue("decompress-bodies.enabled", Boolean.class)
-                .orElse(false)) {
-            throw unsupported(coding, "the setting paxoskv.decompress-bodies is off");
-        }
         try (InputStream in = decoder(coding, new ByteArrayInputStream(body))) {
             byte[] content = in.readNBytes(limit + 1);
             if (content.length > limit) {
@@ -54,15 +48,12 @@ final class ContentCoding {
         return switch (coding) {
             case "gzip", "x-gzip" -> new GZIPInputStream(body);
             case "deflate" -> new Deflated(body);
-            default -> throw unsupported(coding, "the node knows only gzip and deflate");
+            default ->
+                throw new ProblemException(Problem.ofStatus(
+                        415,
+                        "cannot decode the Content-Encoding \"" + coding + "\"; send the body with gzip, with deflate or"
+                                + " uncompressed, or omit the header to store the compressed bytes"));
         };
-    }
-
-    private static ProblemException unsupported(String coding, String reason) {
-        return new ProblemException(Problem.ofStatus(
-                415,
-                "cannot decode the Content-Encoding \"" + coding + "\", because " + reason
-                        + "; send the body uncompressed, or omit the header to store the compressed bytes"));
     }
 
     /** Java reports data that needs a dictionary as empty. */
