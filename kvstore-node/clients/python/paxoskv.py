@@ -103,7 +103,6 @@ __all__ = [
     "RenewedLease",
     "RevertResult",
     "Status",
-    "TokenConflict",
     "TxnResult",
     "Unavailable",
     "Watch",
@@ -124,10 +123,6 @@ class KVError(Exception):
 
 class ConditionFailed(KVError):
     """The key is not in the expected state. Nothing was written."""
-
-
-class TokenConflict(ConditionFailed):
-    """Deprecated. Another write has used the token of `Client.set`, or `KVStore` has used all of its `attempts`."""
 
 
 class Compacted(KVError):
@@ -365,7 +360,6 @@ def _status_of_json(cluster: dict[str, Any]) -> Status:
 # ===== _arguments.py
 
 Text = str | bytes
-Value = Text  # deprecated
 Duration = float | str | timedelta
 Point = int | str | datetime | timedelta
 
@@ -889,7 +883,6 @@ def _parse_events(lines: Iterable[bytes]) -> Iterator[_Event]:
 # ===== _endpoint.py
 
 DEFAULT_ENDPOINT = "http://localhost:4000"
-DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
 
 _WRONG_PORT = "use the HTTP port of a PaxosKV node (4000 by default), not its gRPC or peer port"
 
@@ -2758,50 +2751,6 @@ class _SessionWrite:
         return self._deadline.left() > 0
 
 
-# ===== _token_routes.py
-
-class _TokenRoutes:
-    _transport: _Transport
-
-    @property
-    def url(self) -> str:
-        """Deprecated: use `endpoints`."""
-        return self._transport.endpoints[0].url
-
-    def get_bytes(self, key: Text) -> bytes | None:
-        """Deprecated: use `get`. Returns the value of a key, or None if it does not exist."""
-        answer = self._transport.send(_Request("GET", "/kvstore/" + _quoted(key)))
-        return None if answer.status == 404 and answer.body.strip() == b"key not found" else answer.checked().body
-
-    def keys(self) -> list[str]:
-        """Deprecated: use `entries`. Returns all keys that are UTF-8."""
-        answer = self._transport.send(_Request("GET", "/kvstore_keys"))
-        keys = answer.json()
-        if not isinstance(keys, list) or not all(isinstance(key, str) for key in keys):
-            raise answer.unexpected("is not a list of keys")
-        return keys
-
-    def next_token(self) -> int:
-        """Deprecated: use `put` with `if_revision`. Returns the token for the next `set`."""
-        answer = self._transport.send(_Request("GET", "/kvstore_next")).checked()
-        try:
-            return int(answer.body)
-        except ValueError as error:
-            raise answer.unexpected("is no token") from error
-
-    def set(self, key: Text, value: Text, token: int) -> None:
-        """Deprecated: use `put`. Writes a key, or deletes it if the value is empty. Raises `TokenConflict`."""
-        try:
-            answer = self._transport.send(_Request("PUT", f"/kvstore/{_quoted(key)}?token={token:d}", _bytes(value)))
-        except OutcomeUnknown as error:
-            if error.status == 503:  # on these routes, it means that nothing was done
-                raise Unavailable(str(error).removesuffix(_MAYBE_APPLIED), error.status) from error
-            raise
-        if answer.status == 409:
-            raise TokenConflict(answer.reason, answer.status)
-        answer.checked()
-
-
 # ===== _undo.py
 
 _MAX_DIFF_PAGE_SIZE = 1000
@@ -3621,7 +3570,7 @@ _MAX_SEARCH_PAGE_SIZE = 1000
 _MAX_SEARCH_BYTES = 256
 
 
-class Client(_TokenRoutes, _Undo, _AsyncExit):
+class Client(_Undo, _AsyncExit):
     """A client of a cluster."""
 
     def __init__(
@@ -3635,7 +3584,6 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
         token: str | Callable[[], str] | None = None,
         idle_connections: int = 8,
         exactly_once: bool = False,
-        url: str | None = None,
     ) -> None:
         """Creates a client. It connects when the first request is sent.
 
@@ -3643,16 +3591,14 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
         call. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
         scheme. `user` and `password`, or a `token`, log in to clusters with authentication. `token` can be a
         function, which each request calls to get the current one. Between requests, up to
-        `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
+        `idle_connections` stay open to each endpoint.
 
         With `exactly_once`, the client retries `put`, `delete`, `delete_range` and `txn` until its timeout, and the
         cluster applies each of them once.
         """
-        if url is not None and endpoints != DEFAULT_ENDPOINT:
-            raise TypeError("endpoints and url exclude each other")
         if idle_connections < 0:
             raise ValueError(f"idle_connections must not be negative (got {idle_connections})")
-        nodes = _endpoints_of(endpoints if url is None else [url], tls=ssl_context is not None)
+        nodes = _endpoints_of(endpoints, tls=ssl_context is not None)
         login = _Login(user, password, token, nodes)
         self._transport = _Transport(nodes, _timeout_of(timeout), ssl_context, login, idle_connections)
         self._sessions = _Sessions(self._transport) if exactly_once else None
@@ -3999,42 +3945,12 @@ class KVStore(MutableMapping[str, str]):
     """
 
     def __init__(
-        self,
-        endpoints: str | Iterable[str] | Client = DEFAULT_ENDPOINT,
-        timeout: Duration | None = 30.0,
-        *,
-        url: str | None = None,
-        attempts: int | None = None,
-        first_pause: float | None = None,
-        longest_pause: float | None = None,
-        sleep: Callable[[float], object] | None = None,
+        self, endpoints: str | Iterable[str] | Client = DEFAULT_ENDPOINT, timeout: Duration | None = 30.0
     ) -> None:
-        """Uses a client, or creates one with these `endpoints` and this `timeout`.
-
-        The other arguments are deprecated. With any of the last four, `pop` and `setdefault` raise `TokenConflict`
-        after `attempts` (100) conflicts with other writers. Between them, they `sleep` for a random time. Its limit
-        doubles from `first_pause` (0.01) up to `longest_pause` (0.5) seconds.
-        """
-        if attempts is not None and attempts < 1:
-            raise ValueError(f"attempts must be 1 or more (got {attempts})")
-        if isinstance(endpoints, Client) and (url is not None or timeout != 30.0):
+        """Uses a client, or creates one with these `endpoints` and this `timeout`."""
+        if isinstance(endpoints, Client) and timeout != 30.0:
             raise TypeError("a client has its own endpoints and timeout: pass them to Client")
-        self.client = endpoints if isinstance(endpoints, Client) else Client(endpoints, timeout, url=url)
-        self._limited = any(given is not None for given in (attempts, first_pause, longest_pause, sleep))
-        self._attempts = attempts or 100
-        self._first_pause = 0.01 if first_pause is None else first_pause
-        self._longest_pause = 0.5 if longest_pause is None else longest_pause
-        self._sleep = time.sleep if sleep is None else sleep
-
-    def _tries(self) -> Iterator[None]:
-        """Yields before each attempt of a conditional write."""
-        for attempt in itertools.count(1):
-            yield
-            if not self._limited:
-                continue
-            if attempt >= self._attempts:
-                raise TokenConflict(f"gave up after {attempt} attempts: other clients wrote the key first", 409)
-            self._sleep(random.uniform(0, min(self._longest_pause, self._first_pause * 2 ** min(attempt - 1, 30))))
+        self.client = endpoints if isinstance(endpoints, Client) else Client(endpoints, timeout)
 
     def items(self) -> ItemsView[str, str]:
         return _Items(self)
@@ -4074,9 +3990,7 @@ class KVStore(MutableMapping[str, str]):
         """Deletes a key and returns its value. Without the key, returns `default` or raises KeyError."""
         if len(default) > 1:
             raise TypeError(f"pop accepts a key and one default (got {len(default)} defaults)")
-        tries = self._tries()
         while True:
-            next(tries)
             entry = self.client.get(key)
             if entry is None:
                 if default:
@@ -4109,9 +4023,7 @@ class KVStore(MutableMapping[str, str]):
         """Returns the value of a key. If the key does not exist, sets it to `default` first."""
         if default is None:
             raise TypeError("setdefault requires a default of type str or bytes")
-        tries = self._tries()
         while True:
-            next(tries)
             entry = self.client.get(key)
             if entry is not None:
                 return entry.text

@@ -58,7 +58,7 @@ class EndpointTest(WithAnswers):
 
     def test_a_wrong_path_is_not_a_missing_key(self) -> None:
         client = Client(self.node.url + "/api/v1")
-        for request in client.get, client.delete, client.get_bytes, client.count, client.watch:
+        for request in client.get, client.delete, client.count, client.watch:
             with self.assertRaisesRegex(KVError, "remove the path '/api/v1' from the endpoint"):
                 request("k")
 

@@ -604,6 +604,26 @@ class LockTest(WithNode):
 
 
 class StoreTest(WithNode):
+    def test_a_client_brings_its_own_timeout(self) -> None:
+        with self.assertRaises(TypeError):
+            KVStore(Client(), 5)
+
+    def test_pop_outlasts_many_conflicts(self) -> None:
+        self.store["k"] = "v"
+        conflicts = iter(range(1, 102))
+        self.node.before_write = lambda: next(conflicts, 0) and self.node.write(b"k", b"theirs")
+
+        self.assertEqual("theirs", self.store.pop("k"))
+
+    def test_items_skip_a_key_that_is_deleted_in_the_meantime(self) -> None:
+        self.store.update(a="1", b="2", c="3")
+        items, values = iter(self.store.items()), iter(self.store.values())
+        self.assertEqual((("a", "1"), "1"), (next(items), next(values)))
+
+        del self.store["b"]
+
+        self.assertEqual(([("c", "3")], ["3"]), (list(items), list(values)))
+
     def test_it_is_used_like_a_dict(self) -> None:
         store = self.store
         store["b"] = "2"

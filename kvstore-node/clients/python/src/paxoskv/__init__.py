@@ -41,7 +41,6 @@ from ._errors import (
     LeaseLost,
     LockTimeout,
     OutcomeUnknown,
-    TokenConflict,
     Unavailable,
 )
 from ._lease import RenewedLease
@@ -80,7 +79,6 @@ __all__ = [
     "RenewedLease",
     "RevertResult",
     "Status",
-    "TokenConflict",
     "TxnResult",
     "Unavailable",
     "Watch",

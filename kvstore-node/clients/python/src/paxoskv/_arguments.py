@@ -8,7 +8,6 @@ from datetime import datetime, timedelta
 from decimal import Decimal
 
 Text = str | bytes
-Value = Text  # deprecated
 Duration = float | str | timedelta
 Point = int | str | datetime | timedelta
 

@@ -52,7 +52,6 @@ from ._model import (
 from ._request import _post, _Request
 from ._sessions import _Sessions
 from ._threads import _aside, _Signal
-from ._token_routes import _TokenRoutes
 from ._transport import _Transport
 from ._txn import Compare, Delete, Get, Put, TxnResult, _txn_part, _txn_result_of_json
 from ._undo import _Undo
@@ -65,7 +64,7 @@ _MAX_SEARCH_PAGE_SIZE = 1000
 _MAX_SEARCH_BYTES = 256
 
 
-class Client(_TokenRoutes, _Undo, _AsyncExit):
+class Client(_Undo, _AsyncExit):
     """A client of a cluster."""
 
     def __init__(
@@ -79,7 +78,6 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
         token: str | Callable[[], str] | None = None,
         idle_connections: int = 8,
         exactly_once: bool = False,
-        url: str | None = None,
     ) -> None:
         """Creates a client. It connects when the first request is sent.
 
@@ -87,16 +85,14 @@ class Client(_TokenRoutes, _Undo, _AsyncExit):
         call. `ssl_context` holds the CA and the client certificate for HTTPS, which it also makes the default
         scheme. `user` and `password`, or a `token`, log in to clusters with authentication. `token` can be a
         function, which each request calls to get the current one. Between requests, up to
-        `idle_connections` stay open to each endpoint. `url` is a deprecated name for one endpoint.
+        `idle_connections` stay open to each endpoint.
 
         With `exactly_once`, the client retries `put`, `delete`, `delete_range` and `txn` until its timeout, and the
         cluster applies each of them once.
         """
-        if url is not None and endpoints != DEFAULT_ENDPOINT:
-            raise TypeError("endpoints and url exclude each other")
         if idle_connections < 0:
             raise ValueError(f"idle_connections must not be negative (got {idle_connections})")
-        nodes = _endpoints_of(endpoints if url is None else [url], tls=ssl_context is not None)
+        nodes = _endpoints_of(endpoints, tls=ssl_context is not None)
         login = _Login(user, password, token, nodes)
         self._transport = _Transport(nodes, _timeout_of(timeout), ssl_context, login, idle_connections)
         self._sessions = _Sessions(self._transport) if exactly_once else None

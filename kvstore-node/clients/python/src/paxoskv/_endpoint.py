@@ -13,7 +13,6 @@ from ._deadline import _Deadline
 from ._forks import _FORKS
 
 DEFAULT_ENDPOINT = "http://localhost:4000"
-DEFAULT_URL = DEFAULT_ENDPOINT  # deprecated
 
 _WRONG_PORT = "use the HTTP port of a PaxosKV node (4000 by default), not its gRPC or peer port"
 

@@ -16,10 +16,6 @@ class ConditionFailed(KVError):
     """The key is not in the expected state. Nothing was written."""
 
 
-class TokenConflict(ConditionFailed):
-    """Deprecated. Another write has used the token of `Client.set`, or `KVStore` has used all of its `attempts`."""
-
-
 class Compacted(KVError):
     """The requested revision is no longer available. Read a `snapshot`, then watch from the revision after it."""
 

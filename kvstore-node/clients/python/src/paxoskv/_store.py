@@ -1,15 +1,12 @@
 """The store as a dict."""
 
-import itertools
-import random
-import time
-from collections.abc import Callable, ItemsView, Iterable, Iterator, MutableMapping, ValuesView
+from collections.abc import ItemsView, Iterable, Iterator, MutableMapping, ValuesView
 from typing import Any
 
 from ._arguments import Duration, Text, _bytes
 from ._client import Client
 from ._endpoint import DEFAULT_ENDPOINT
-from ._errors import ConditionFailed, TokenConflict
+from ._errors import ConditionFailed
 from ._model import Entry
 
 
@@ -22,42 +19,12 @@ class KVStore(MutableMapping[str, str]):
     """
 
     def __init__(
-        self,
-        endpoints: str | Iterable[str] | Client = DEFAULT_ENDPOINT,
-        timeout: Duration | None = 30.0,
-        *,
-        url: str | None = None,
-        attempts: int | None = None,
-        first_pause: float | None = None,
-        longest_pause: float | None = None,
-        sleep: Callable[[float], object] | None = None,
+        self, endpoints: str | Iterable[str] | Client = DEFAULT_ENDPOINT, timeout: Duration | None = 30.0
     ) -> None:
-        """Uses a client, or creates one with these `endpoints` and this `timeout`.
-
-        The other arguments are deprecated. With any of the last four, `pop` and `setdefault` raise `TokenConflict`
-        after `attempts` (100) conflicts with other writers. Between them, they `sleep` for a random time. Its limit
-        doubles from `first_pause` (0.01) up to `longest_pause` (0.5) seconds.
-        """
-        if attempts is not None and attempts < 1:
-            raise ValueError(f"attempts must be 1 or more (got {attempts})")
-        if isinstance(endpoints, Client) and (url is not None or timeout != 30.0):
+        """Uses a client, or creates one with these `endpoints` and this `timeout`."""
+        if isinstance(endpoints, Client) and timeout != 30.0:
             raise TypeError("a client has its own endpoints and timeout: pass them to Client")
-        self.client = endpoints if isinstance(endpoints, Client) else Client(endpoints, timeout, url=url)
-        self._limited = any(given is not None for given in (attempts, first_pause, longest_pause, sleep))
-        self._attempts = attempts or 100
-        self._first_pause = 0.01 if first_pause is None else first_pause
-        self._longest_pause = 0.5 if longest_pause is None else longest_pause
-        self._sleep = time.sleep if sleep is None else sleep
-
-    def _tries(self) -> Iterator[None]:
-        """Yields before each attempt of a conditional write."""
-        for attempt in itertools.count(1):
-            yield
-            if not self._limited:
-                continue
-            if attempt >= self._attempts:
-                raise TokenConflict(f"gave up after {attempt} attempts: other clients wrote the key first", 409)
-            self._sleep(random.uniform(0, min(self._longest_pause, self._first_pause * 2 ** min(attempt - 1, 30))))
+        self.client = endpoints if isinstance(endpoints, Client) else Client(endpoints, timeout)
 
     def items(self) -> ItemsView[str, str]:
         return _Items(self)
@@ -97,9 +64,7 @@ class KVStore(MutableMapping[str, str]):
         """Deletes a key and returns its value. Without the key, returns `default` or raises KeyError."""
         if len(default) > 1:
             raise TypeError(f"pop accepts a key and one default (got {len(default)} defaults)")
-        tries = self._tries()
         while True:
-            next(tries)
             entry = self.client.get(key)
             if entry is None:
                 if default:
@@ -132,9 +97,7 @@ class KVStore(MutableMapping[str, str]):
         """Returns the value of a key. If the key does not exist, sets it to `default` first."""
         if default is None:
             raise TypeError("setdefault requires a default of type str or bytes")
-        tries = self._tries()
         while True:
-            next(tries)
             entry = self.client.get(key)
             if entry is not None:
                 return entry.text
