@@ -92,10 +92,7 @@ final class FlagTable {
                     "experimental-enable-lease-checkpoint=false experimental-enable-lease-checkpoint-persist=false",
                     "the remaining time of leases is always in the log"),
             row(IGNORED, "experimental-stop-grpc-service-on-defrag=false", "a node serves while it defragments"),
-            row(
-                    MAPPED,
-                    "grpc-keepalive-min-time",
-                    "sets `grpc-keepalive-min-time`, if it is at most the default of `5s`"),
+            row(MAPPED, "grpc-keepalive-min-time", "sets `grpc-keepalive-min-time`; `0` keeps its default"),
             row(
                     IGNORED,
                     "grpc-keepalive-interval grpc-keepalive-timeout",

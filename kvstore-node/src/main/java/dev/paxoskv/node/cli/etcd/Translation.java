@@ -18,7 +18,6 @@ final class Translation {
     private static final int LONGEST_ELECTION_MILLIS = 50_000;
     private static final int FEWEST_HEARTBEATS = 5;
     private static final int FEWEST_ROUNDS = 3;
-    private static final Duration USUAL_PING_INTERVAL = Duration.ofSeconds(5);
 
     private Translation() {}
 
@@ -48,7 +47,7 @@ final class Translation {
         settings.setDefault("cluster.exit-when-excluded", true);
         settings.setDefault("cluster.prepare-reservations", true);
         settings.setDefault("storage.shared-directory", true);
-        flags.given("grpc-keepalive-min-time").ifPresent(time -> pingInterval(time, settings, warnings));
+        flags.given("grpc-keepalive-min-time").ifPresent(time -> pingInterval(time, settings));
         timing(flags, settings);
         compaction(flags, settings, warnings);
         if (flags.number("quota-backend-bytes") > 0) {
@@ -98,17 +97,15 @@ final class Translation {
         }
     }
 
-    /** Only lowers the limit, because a higher one would disconnect clients that releases up to 0.3 serve. */
-    private static void pingInterval(String text, Settings settings, Consumer<String> warnings) {
+    /** As in etcd, 0 sets no interval. */
+    private static void pingInterval(String text, Settings settings) {
         try {
             Duration time = Durations.parse(text, ChronoUnit.NANOS); // the unit of etcd's YAML file
-            if (time.isPositive() && time.compareTo(USUAL_PING_INTERVAL) <= 0) {
+            if (time.isPositive()) {
                 settings.set("grpc-keepalive-min-time", time.toMillis() + "ms");
-            } else {
-                warnings.accept("--grpc-keepalive-min-time is ignored: it can only lower the default of 5s");
             }
         } catch (IllegalArgumentException invalid) {
-            warnings.accept("--grpc-keepalive-min-time is ignored: " + invalid.getMessage());
+            throw new ConfigException("invalid --grpc-keepalive-min-time: " + invalid.getMessage());
         }
     }
 

@@ -2,8 +2,10 @@ package dev.paxoskv.node.api.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.paxoskv.node.cli.etcd.Translated;
+import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.port.grpc.ClientLimits;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -13,6 +15,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,11 +26,18 @@ class PingIntervalTest {
     private static final int GO_AWAY = 7;
 
     @ParameterizedTest
-    @CsvSource({"500ms,500,0", "500000000,500,0", "5s,5000,0", "1m,5000,1", "0,5000,1", "soon,5000,1"})
-    void theFlagOnlyLowersTheInterval(String value, long millis, int warnings) {
+    @CsvSource({"500ms,500", "500000000,500", "5s,5000", "1m,60000", "0,5000", "0s,5000"})
+    void theFlagSetsTheInterval(String value, long millis) {
         Translated flags = Translated.of("--grpc-keepalive-min-time=" + value);
         assertThat(flags.config().pingInterval()).hasMillis(millis);
-        assertThat(flags.warnings()).hasSize(warnings);
+        assertThat(flags.warnings()).isEmpty();
+    }
+
+    @Test
+    void anInvalidIntervalStopsTheNode() {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> Translated.of("--grpc-keepalive-min-time=soon"))
+                .withMessageContainingAll("invalid --grpc-keepalive-min-time", "soon");
     }
 
     @ParameterizedTest
