@@ -99,7 +99,7 @@ class SessionAgingIT {
 
     private static Http connection() {
         Http http = new Http(TestCertificates.ROOT.client().context().getSocketFactory(), TestCluster.PATIENCE);
-        http.setLogin(new UserPassword("root", AgedCluster.PASSWORD).login(_ -> {}));
+        http.setLogin(new UserPassword("root", AgedCluster.PASSWORD).login());
         return http;
     }
 }

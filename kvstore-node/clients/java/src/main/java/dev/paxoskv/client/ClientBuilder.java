@@ -79,7 +79,7 @@ public final class ClientBuilder {
     /** Logs in with a password. */
     public ClientBuilder password(String user, String password) {
         UserPassword credentials = new UserPassword(Arguments.name(user), Objects.requireNonNull(password));
-        login = () -> credentials.login(warning -> {});
+        login = credentials::login;
         return this;
     }
 

@@ -275,7 +275,7 @@ public final class BenchCommand implements Callable<Integer> {
     private List<URI> addresses(TargetKind kind) {
         String given = endpoints.isEmpty() ? kind.defaultEndpoint() : String.join(",", endpoints);
         Settings settings = Settings.read(null, console);
-        return DefaultScheme.apply(given, tls.isExplicit(settings), tls, settings);
+        return DefaultScheme.apply(given, tls.isExplicit(settings), settings);
     }
 
     private static BenchPlan.Endpoint endpoint(URI address) {

@@ -227,7 +227,7 @@ public final class EndpointOptions implements ClusterAccess {
             String list = endpoints.isEmpty()
                     ? OwnMember.reachable(settings().endpointsOr(DEFAULT_ENDPOINT), System.getenv())
                     : String.join(",", endpoints);
-            known = DefaultScheme.apply(list, wantsTls(), tls, settings());
+            known = DefaultScheme.apply(list, wantsTls(), settings());
             addresses = known;
         }
         return known;

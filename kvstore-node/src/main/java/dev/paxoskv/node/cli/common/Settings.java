@@ -151,11 +151,6 @@ public final class Settings {
         return LOGIN.stream().anyMatch(context::containsKey) ? contextName : null;
     }
 
-    /** Returns whether a variable has a part of a login. */
-    public boolean hasLoginInVariables() {
-        return LOGIN.stream().anyMatch(name -> variable(name) != null);
-    }
-
     /** Returns these settings for a server that must not get the login of the context. */
     public Settings withoutLoginOfContext() {
         return new Settings(this);

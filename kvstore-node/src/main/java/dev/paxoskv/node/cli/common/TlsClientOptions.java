@@ -49,14 +49,6 @@ public final class TlsClientOptions {
                 || settings.isExplicit("cert");
     }
 
-    /** Returns whether neither an option nor a context names a certificate. */
-    public boolean isOnlyFromVariables(Settings settings) {
-        return authorities == null
-                && certificate == null
-                && !settings.isFromContext("cacert")
-                && !settings.isFromContext("cert");
-    }
-
     /** Returns the TLS settings from the options, and for missing options from {@code settings}. */
     public ClientTls read(Settings settings) {
         boolean own = certificate != null || key != null; // a certificate and its key have the same source

@@ -102,7 +102,7 @@ public final class LoginOptions {
             return new SuppliedToken(source);
         }
         UserPassword credentials = passwordLogin(settings);
-        return credentials == null ? anonymous(settings) : credentials.login(settings::warn);
+        return credentials == null ? anonymous(settings) : credentials.login();
     }
 
     private static Login anonymous(Settings settings) {
@@ -204,17 +204,11 @@ public final class LoginOptions {
             separate = secret(settings.get("password"), settings.get("password-file"));
         }
         if (separate != null) {
-            return new UserPassword(given, separate, colon < 0 || passwordFile != null ? null : splitAnyway(given));
+            return new UserPassword(given, separate);
         }
         return colon < 0
                 ? new UserPassword(given, terminal.apply("Password of " + given + ": "))
                 : UserPassword.split(given);
-    }
-
-    /** Scripts for the release e026921 expect that a colon always ends the name. */
-    private UserPassword splitAnyway(String given) {
-        UserPassword split = UserPassword.split(given);
-        return password == null ? split : new UserPassword(split.user(), password);
     }
 
     private @Nullable String secret(@Nullable String text, @Nullable String file) {

@@ -70,24 +70,12 @@ class LoginTest extends CommandTestBase {
 
     @Test
     void aRejectedLoginSendsNoRequest() {
-        node.answeringTo(LOGIN, 401, "{\"detail\":\"wrong password\"}").answeringTo(LOGIN, 401, "{}");
+        node.answeringTo(LOGIN, 401, "{\"detail\":\"wrong password\"}");
 
         CommandLineRun run = line("", "del k --user team:ann --password word");
 
         assertThat(run.errors()).contains("wrong password");
-        assertThat(node.requests()).containsExactly(LOGIN, LOGIN);
-    }
-
-    @Test
-    void aRejectedNameIsTriedUpToItsColon() {
-        enableFor("ann");
-
-        CommandLineRun run = line("", "login --user ann:old --password word");
-
-        assertThat(run.text()).matches("\\S+\n");
-        assertThat(direct("get k --token " + run.text().strip())).isEqualTo("v");
-        assertThat(run.errors()).contains("logged in as ann").doesNotContain("old");
-        assertThat(node.bodies().getLast()).isEqualTo("{\"user\":\"ann\",\"password\":\"word\"}");
+        assertThat(node.requests()).containsExactly(LOGIN);
     }
 
     @Test

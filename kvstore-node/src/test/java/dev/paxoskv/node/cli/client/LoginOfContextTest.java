@@ -8,6 +8,7 @@ import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.Contexts;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.tls.TestCertificates;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
@@ -110,14 +111,17 @@ class LoginOfContextTest {
     }
 
     @Test
-    void variablesForTlsAndALoginDoNotFallBackToPlainText() {
-        String get = "get k --endpoints " + withoutScheme(other);
+    void variablesForTlsDoNotFallBackToPlainText() {
+        Map<String, String> variables =
+                Map.of("PAXOSKV_CACERT", TestCertificates.NODE.authority().toString());
 
-        CommandLineRun refused = run(Map.of("PAXOSKV_CACERT", "ca.pem", "PAXOSKV_TOKEN", "abc"), "", get);
+        CommandLineRun refused = run(variables, "", "get k --timeout 1 --endpoints " + withoutScheme(other));
 
-        assertThat(refused.exitCode()).as(refused.errors()).isEqualTo(ExitCode.USAGE);
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.errors()).contains("https://" + withoutScheme(other));
         assertThat(other.requests()).isEmpty();
-        assertThat(run(Map.of("PAXOSKV_CACERT", "ca.pem"), "", get).text()).isEqualTo("v");
+        assertThat(run(variables, "", "get k --endpoints " + other.url()).text())
+                .isEqualTo("v");
     }
 
     /** A shell without commands checks its endpoints, and sends nothing. */

@@ -3,7 +3,6 @@ package dev.paxoskv.client.internal.http;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -125,12 +124,6 @@ public final class Http implements Closeable {
         if (used != null) {
             used.allowSilence(longest, interval, check);
         }
-    }
-
-    /** Opens a TCP connection to an endpoint. Its reads have the same timeout. */
-    public static Socket connect(URI endpoint, int timeoutMillis) throws IOException {
-        return HttpConnection.connect(
-                Routes.Resolver.SYSTEM, Endpoints.host(endpoint), Endpoints.port(endpoint), timeoutMillis, false);
     }
 
     /** Fails the current request and all later ones. Any thread may call this. */

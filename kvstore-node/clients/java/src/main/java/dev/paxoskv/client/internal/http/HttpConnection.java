@@ -90,8 +90,8 @@ final class HttpConnection implements Closeable, HttpBody.Connection {
         transport.whileSilent(interval, check);
     }
 
-    static PacedSocket connect(Routes.Resolver resolver, String host, int port, int timeoutMillis, boolean direct)
-            throws IOException {
+    private static PacedSocket connect(
+            Routes.Resolver resolver, String host, int port, int timeoutMillis, boolean direct) throws IOException {
         IOException failure = null;
         for (InetAddress address : addresses(resolver, host)) {
             try {

@@ -9,7 +9,6 @@ import java.net.ConnectException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +25,12 @@ final class TokenLogin implements Login {
     /** The answers to a login while authentication is disabled. A wrong password gets another code. */
     private static final Set<String> WITHOUT_AUTHENTICATION = Set.of("auth_not_enabled", "permission_denied");
 
-    private final Consumer<String> warnings;
     private final LongSupplier nanoTime;
-    private UserPassword credentials;
+    private final UserPassword credentials;
     private @Nullable String token;
     private long requested;
 
-    TokenLogin(UserPassword credentials, LongSupplier nanoTime, Consumer<String> warnings) {
-        this.warnings = warnings;
+    TokenLogin(UserPassword credentials, LongSupplier nanoTime) {
         this.credentials = credentials;
         this.nanoTime = nanoTime;
     }
@@ -62,24 +59,8 @@ final class TokenLogin implements Login {
         return response;
     }
 
-    private Reply logIn(Sender sender, Request request) throws IOException {
-        Reply reply = logInAs(credentials, sender, request);
-        UserPassword otherwise = credentials.otherwise();
-        if (reply.status() != UNAUTHORIZED || otherwise == null) {
-            return reply;
-        }
-        Reply second = logInAs(otherwise, sender, request);
-        if (second.status() != OK) {
-            return reply;
-        }
-        credentials = otherwise;
-        warnings.accept("logged in as " + otherwise.user() + " after the whole name with its colon was rejected;"
-                + " give the password only once, because audit logs record rejected names");
-        return second;
-    }
-
     /** Whatever goes wrong here, the request itself was not sent, so that even a write may go to another endpoint. */
-    private static Reply logInAs(UserPassword credentials, Sender sender, Request request) throws IOException {
+    private Reply logIn(Sender sender, Request request) throws IOException {
         Call call = AuthCalls.login(credentials.user(), credentials.password());
         Reply reply;
         try {

@@ -23,7 +23,7 @@ class TokenLoginTest {
             node.answers(json("{'token':'t1'}"), json(""), json(""));
             node.answers(
                     json("{'token':'t2'}"), problem(401, "invalid_token", "none"), json("{'token':'t3'}"), json(""));
-            http.setLogin(new TokenLogin(new UserPassword("team:ann", "word"), now::get, warning -> {}));
+            http.setLogin(new TokenLogin(new UserPassword("team:ann", "word"), now::get));
             for (int seconds : new int[] {0, 59, 60, 61}) {
                 now.set(Duration.ofSeconds(seconds).toNanos());
                 http.send(URI.create(node.url()), "GET", "/api/v1/kv/k", new byte[0], Map.of())
