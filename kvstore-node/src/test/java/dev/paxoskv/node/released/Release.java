@@ -9,17 +9,20 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * A release, as {@code src/test/resources/released/record} has recorded it. Never remove a line from its lists: add an alias
- * to the product.
+ * A release, as {@code src/test/resources/released/record} has recorded it. Each release has its data, and the latest one
+ * also its lists of names.
  *
  * @param commit the short id of its commit
  */
 public record Release(String commit) {
     private static final Path RECORDS = Path.of("src/test/resources/released");
 
+    /** The release whose programs must keep working. */
+    public static final Release LATEST = new Release("2d8d786d");
+
     /** Returns all releases. */
     public static Stream<Release> all() {
-        return Stream.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60", "daab74b1", "2d8d786d")
+        return Stream.of("6ede42f", "e026921", "2a2e3c3f", "04b18252", "039cfb60", "daab74b1", LATEST.commit())
                 .map(Release::new);
     }
 

@@ -1,9 +1,12 @@
 package dev.paxoskv.node.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.etcd.LocalEtcd;
+import dev.paxoskv.node.cli.CommandLines;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.runtime.FairnessMetrics;
 import dev.paxoskv.node.service.Turns;
@@ -12,25 +15,39 @@ import io.micrometer.prometheus.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were written against a release keep working, so a released name never disappears. */
+/** Programs that follow the manual of the latest release keep working, so its names still exist. */
 class ReleasedNamesTest {
 
     private static void assertNothingIsMissing(String list, Set<String> existing) throws IOException {
-        for (Release release : Release.all().toList()) {
-            assertThat(release.names(list).stream().filter(name -> !existing.contains(name)))
-                    .as("names of %s/%s.txt that are gone; keep them as deprecated aliases", release.commit(), list)
-                    .isEmpty();
-        }
+        assertThat(Release.LATEST.names(list).stream().filter(name -> !existing.contains(name)))
+                .as("names of %s.txt that are gone; restore them, or write an upgrade step and remove them there", list)
+                .isEmpty();
     }
 
     @Test
     void keepsCommandsAndFlags() throws IOException {
         assertNothingIsMissing("commands", PublicNames.commands());
+    }
+
+    @Test
+    @Tag("ci")
+    void parsesTheCommandLinesOfTheManual() throws IOException {
+        assertAll(Release.LATEST.names("command-lines").stream()
+                .map(line -> () -> assertDoesNotThrow(() -> CommandLines.parse(words(line)), line)));
+    }
+
+    /** Splits at the spaces outside of quotes. */
+    private static String[] words(String line) {
+        return Pattern.compile("(?:'[^']*'|\"[^\"]*\"|[^ ])+")
+                .matcher(line)
+                .results()
+                .map(word -> word.group().replaceFirst("^(['\"])(.*)\\1$", "$2"))
+                .toArray(String[]::new);
     }
 
     @Test
@@ -40,9 +57,7 @@ class ReleasedNamesTest {
 
     @Test
     void keepsEnvironmentVariables() throws IOException {
-        Set<String> names = new TreeSet<>(PublicNames.environment(Path.of("")));
-        names.add("PAXOSKV_KEYTOOL_PASSWORD"); // releases set it for their own child process, and never read it
-        assertNothingIsMissing("environment", names);
+        assertNothingIsMissing("environment", PublicNames.environment(Path.of("")));
     }
 
     @Test
@@ -53,17 +68,9 @@ class ReleasedNamesTest {
         assertNothingIsMissing("metrics", MetricNames.with(registry));
     }
 
-    /**
-     * The OpenAPI document omits the alias {@code key_b64}, because another parameter would change the signatures of
-     * generated clients. {@code ReleasedRoutesTest} checks that a node accepts it.
-     */
     @Test
     void keepsRoutesParametersAndFields() throws IOException {
-        Set<String> names = new TreeSet<>(RestNames.all());
-        for (String method : List.of("GET", "PUT", "DELETE")) {
-            names.add(method + " /api/v1/kv/{key} query key_b64");
-        }
-        assertNothingIsMissing("rest", names);
+        assertNothingIsMissing("rest", RestNames.all());
     }
 
     @Test

@@ -1,6 +1,6 @@
 /**
- * Tests that the names of all releases still exist. {@code src/test/resources/released/record} writes the lists of names, and
- * the stored data, of a release.
+ * Tests that the names of the latest release still exist. {@code src/test/resources/released/record} writes the lists
+ * of names, and the stored data, of a release.
  */
 @NullMarked
 package dev.paxoskv.node.released;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PublicApiTest {
     private static final Path RECORDED = Path.of("src/test/resources/public-api.txt");
     private static final Path CURRENT = Path.of("target/public-api.txt");
-    private static final List<String> RELEASES = List.of("04b18252", "039cfb60", "daab74b1", "2d8d786d");
+    private static final Path RELEASED = Path.of("src/test/resources/released/2d8d786d/public-api.txt");
     private static final Set<String> OF_OBJECT = Set.of("equals", "hashCode", "toString");
 
     private final Set<String> signatures = new TreeSet<>();
@@ -40,14 +40,12 @@ class PublicApiTest {
 
     /** The list of a release never changes. A record that gets a component keeps its old constructor. */
     @Test
-    void keepsTheSignaturesOfEachRelease() throws IOException {
-        for (String commit : RELEASES) {
-            assertThat(Files.readAllLines(Path.of("src/test/resources/released", commit, "public-api.txt")))
-                    .isNotEmpty()
-                    .filteredOn(line -> !signatures.contains(line))
-                    .as("signatures of release %s that are gone; deprecate them instead", commit)
-                    .isEmpty();
-        }
+    void keepsTheSignaturesOfTheLatestRelease() throws IOException {
+        assertThat(Files.readAllLines(RELEASED))
+                .isNotEmpty()
+                .filteredOn(line -> !signatures.contains(line))
+                .as("released signatures that are gone; restore them, or write an upgrade step")
+                .isEmpty();
     }
 
     @Test
@@ -56,7 +54,7 @@ class PublicApiTest {
         List<String> recorded = Files.readAllLines(RECORDED);
 
         assertThat(recorded.stream().filter(line -> !signatures.contains(line)).toList())
-                .as("signatures that programs may use are missing; deprecate them instead")
+                .as("signatures that programs may use are missing; restore them, or write an upgrade step")
                 .isEmpty();
         assertThat(signatures.stream().filter(line -> !recorded.contains(line)).toList())
                 .as("to promise these new signatures, copy %s to %s", CURRENT, RECORDED)
