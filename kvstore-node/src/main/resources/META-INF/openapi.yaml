@@ -170,10 +170,6 @@ paths:
 
         **An empty body deletes the key**, whereas `/api/v1` and gRPC store an empty value. A deletion uses up its token
         even if the key does not exist. An incomplete body is an error, and never deletes a key.
-
-        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
-        `POST /api/v1/sessions`.
-      x-described-parameters: [once]
       parameters:
         - name: token
           in: query
@@ -182,6 +178,8 @@ paths:
           schema:
             type: integer
             format: int64
+        - $ref: '#/components/parameters/Once'
+        - $ref: '#/components/parameters/OnceHeader'
       requestBody:
         content:
           '*/*':
@@ -212,8 +210,7 @@ paths:
         - Token writes
       operationId: tokenPost
       summary: Write or delete a value
-      description: Does the same as `PUT /kvstore/{key}`, also with `once=true`.
-      x-described-parameters: [once]
+      description: Does the same as `PUT /kvstore/{key}`.
       parameters:
         - name: token
           in: query
@@ -222,6 +219,8 @@ paths:
           schema:
             type: integer
             format: int64
+        - $ref: '#/components/parameters/Once'
+        - $ref: '#/components/parameters/OnceHeader'
       requestBody:
         content:
           '*/*':
@@ -261,9 +260,7 @@ paths:
         it. With `Accept: application/json`, the response is a JSON object with the value and its revisions. `HEAD`
         returns only the headers.
 
-        To read the past, give either `revision` or the query parameter `at`. `at` takes a point in time such as `-5m`, as
-        in `GET /api/v1/revision`.
-      x-described-parameters: [at]
+        To read the past, give either `revision` or `at`.
       parameters:
         - $ref: '#/components/parameters/Revision'
         - $ref: '#/components/parameters/Consistency'
@@ -272,6 +269,7 @@ paths:
           description: The entity tags (ETags) of the versions that the client already has, or `*`
           schema:
             type: string
+        - $ref: '#/components/parameters/At'
       responses:
         '200':
           description: The key exists.
@@ -342,10 +340,6 @@ paths:
 
         Outside a client session, only a write with `If-Match: "N"` is always safe to retry. The node rejects the header
         `Idempotency-Key`, because a client that relied on it could write twice.
-
-        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
-        `POST /api/v1/sessions`.
-      x-described-parameters: [once]
       parameters:
         - name: ttl
           in: query
@@ -376,6 +370,8 @@ paths:
             written in revision N.
           schema:
             type: string
+        - $ref: '#/components/parameters/Once'
+        - $ref: '#/components/parameters/OnceHeader'
       requestBody:
         content:
           application/octet-stream:
@@ -454,10 +450,6 @@ paths:
       summary: Delete a key
       description: |-
         Conditions work as for `PUT /api/v1/kv/{key}`. If the key does not exist, the response is 404.
-
-        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
-        `POST /api/v1/sessions`.
-      x-described-parameters: [once]
       parameters:
         - name: If-Match
           in: header
@@ -475,6 +467,8 @@ paths:
             written in revision N.
           schema:
             type: string
+        - $ref: '#/components/parameters/Once'
+        - $ref: '#/components/parameters/OnceHeader'
       responses:
         '204':
           description: The key was deleted.
@@ -511,8 +505,7 @@ paths:
         ends after some MiB, so it can have fewer keys than its `limit`. All pages show the same revision. Once that
         revision is compacted, the next page fails with 410.
 
-        To read the past, give either `revision` or the query parameter `at`. `at` takes a point in time such as `-5m`, as
-        in `GET /api/v1/revision`.
+        To read the past, give either `revision` or `at`.
 
         **Folders.** With the query parameter `delimiter`, as in `GET /api/v1/kv?prefix=app/&delimiter=/`, the response
         has only the keys and `folders` directly below the prefix, without values. Listing a folder costs as much as
@@ -522,7 +515,6 @@ paths:
           and keys together. Repeat `prefix` and `delimiter` when you send a cursor.
         - Each page shows the newest revision.
         - The node omits the keys that the user may not read, also from the counts.
-      x-described-parameters: [at, delimiter]
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - $ref: '#/components/parameters/Start'
@@ -554,6 +546,12 @@ paths:
             type: boolean
             default: false
         - $ref: '#/components/parameters/Consistency'
+        - $ref: '#/components/parameters/At'
+        - name: delimiter
+          in: query
+          description: The text that separates folders, such as `/`
+          schema:
+            type: string
       responses:
         '200':
           description: A page of keys
@@ -610,14 +608,18 @@ paths:
         To delete only keys that you have seen, add the query parameter `if_none_created_after` with the `revision` of your
         list. If the range has a newer key, the node deletes nothing, and answers 412 `precondition_failed`. This condition
         needs the permission to read the range, and works for up to 50,000 keys.
-
-        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
-        `POST /api/v1/sessions`.
-      x-described-parameters: [if_none_created_after, once]
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - $ref: '#/components/parameters/Start'
         - $ref: '#/components/parameters/End'
+        - name: if_none_created_after
+          in: query
+          description: Delete nothing if the range has a key that was created after this revision.
+          schema:
+            type: integer
+            format: int64
+        - $ref: '#/components/parameters/Once'
+        - $ref: '#/components/parameters/OnceHeader'
       responses:
         '200':
           description: The keys were deleted.
@@ -663,10 +665,9 @@ paths:
 
         A transaction cannot write a key twice. It accepts keys of up to 64 KiB, so use it for keys that are too long for
         a URI. By default, its body has at most 4 MiB. For the other limits, see src-docs/reference/limits.md.
-
-        For an exactly-once write, add the query parameter `once=true` and the header `X-KV-Once`. See
-        `POST /api/v1/sessions`.
-      x-described-parameters: [once]
+      parameters:
+        - $ref: '#/components/parameters/Once'
+        - $ref: '#/components/parameters/OnceHeader'
       requestBody:
         required: true
         content:
@@ -1020,16 +1021,6 @@ paths:
         permission to read the keys.
 
         A page also ends after some MiB. It can be empty and still have a `cursor`, so continue until a response has none.
-
-        The route accepts four more query parameters:
-
-        - `key` compares one key instead of a prefix.
-        - `undo=REVISION` replaces `from`. The diff then has only the keys that this revision changed, and compares them
-          with their state before it.
-        - `only_deleted=true` lists only the keys that were deleted after the older point and are missing at the newer
-          one. Unless you also give `undo`, `before` is then the last state of a key before its deletion.
-        - `include_leased=true` plans a revert that also changes keys that had or have a lease.
-      x-described-parameters: [key, only_deleted, undo, include_leased]
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - name: from
@@ -1055,6 +1046,33 @@ paths:
           description: The `cursor` of the previous page. It replaces the prefix and the points.
           schema:
             type: string
+        - name: key
+          in: query
+          description: Compare one key instead of a prefix.
+          schema:
+            type: string
+        - name: undo
+          in: query
+          description: >-
+            A revision, instead of `from`. The diff has only the keys that this revision changed, and compares them with
+            their state before it.
+          schema:
+            type: integer
+            format: int64
+        - name: only_deleted
+          in: query
+          description: >-
+            List only the keys that were deleted after the older point and are missing at the newer one. Unless you also
+            give `undo`, `before` is then the last state of a key before its deletion.
+          schema:
+            type: boolean
+            default: false
+        - name: include_leased
+          in: query
+          description: Plan a revert that also changes keys that had or have a lease.
+          schema:
+            type: boolean
+            default: false
       responses:
         '200':
           description: A page of differences
@@ -1103,13 +1121,6 @@ paths:
         touch keys that have changed after `plan_revision`. The user needs permission to read the keys, and to write those
         that differ. For a guide, see src-docs/how-to/undo-a-mistake.md.
 
-        The route accepts three more query parameters:
-
-        - `key` reverts one key instead of a prefix.
-        - `only_deleted=true` restores only the keys that were deleted and are still missing. Each gets its last value.
-        - `undo=REVISION` replaces `to`. It reverts only what this revision changed, and keeps later changes. It needs no
-          other parameter: `POST /api/v1/revert?undo=5`.
-
         **One request executes only a part of the revert**, and its response counts only that part. While the response has
         a `cursor`, send `POST /api/v1/revert?cursor=CURSOR` to any node. A revert of up to 128 keys and 1.5 MiB is one
         transaction. If it has to compare many keys, it still takes several requests, of which only one writes.
@@ -1119,7 +1130,6 @@ paths:
 
         The history must contain the older point until the last request. Otherwise the response is 410. The command
         `paxoskv revert` needs that point only while it plans, and can also read it from an archive.
-      x-described-parameters: [key, only_deleted, undo]
       parameters:
         - name: prefix
           in: query
@@ -1153,6 +1163,25 @@ paths:
           description: The `cursor` of the previous response. It replaces the other parameters.
           schema:
             type: string
+        - name: key
+          in: query
+          description: Revert one key instead of a prefix.
+          schema:
+            type: string
+        - name: undo
+          in: query
+          description: >-
+            A revision, instead of `to`. The node reverts only what this revision changed, and keeps later changes. The
+            request needs no other parameter, as in `POST /api/v1/revert?undo=5`.
+          schema:
+            type: integer
+            format: int64
+        - name: only_deleted
+          in: query
+          description: Restore only the keys that were deleted and are still missing. Each gets its last value.
+          schema:
+            type: boolean
+            default: false
       responses:
         '200':
           description: What this request has done
@@ -2207,10 +2236,6 @@ paths:
                     type: boolean
                     description: >-
                       Whether the newest configuration applies and is replicated, so that the next change can start
-                  settled:
-                    type: boolean
-                    deprecated: true
-                    description: An alias of `config_committed`
                   members:
                     type: array
                     description: The members
@@ -2263,22 +2288,6 @@ paths:
                 grpc_address:
                   type: string
                   description: The address for gRPC clients, as `host:port`
-                peer:
-                  type: string
-                  deprecated: true
-                  description: An alias of `peer_address`
-                http:
-                  type: string
-                  deprecated: true
-                  description: An alias of `http_address`
-                grpc:
-                  type: string
-                  deprecated: true
-                  description: An alias of `grpc_address`
-                expected_epoch:
-                  type: string
-                  deprecated: true
-                  description: An alias of the parameter `expected_epoch`
       responses:
         '201':
           description: The node was added as a learner.
@@ -2373,18 +2382,6 @@ paths:
                 grpc_address:
                   type: string
                   description: The address for gRPC clients, as `host:port`
-                peer:
-                  type: string
-                  deprecated: true
-                  description: An alias of `peer_address`
-                http:
-                  type: string
-                  deprecated: true
-                  description: An alias of `http_address`
-                grpc:
-                  type: string
-                  deprecated: true
-                  description: An alias of `grpc_address`
       responses:
         '200':
           description: The member was changed.
@@ -3286,14 +3283,20 @@ paths:
         If an error occurs during the download, the node breaks the connection. Therefore check the file with
         `paxoskv snapshot status`, or download it with `paxoskv snapshot save`, which verifies it while it arrives. See
         src-docs/operations/backup-and-restore.md.
-
-        The route accepts two query parameters:
-
-        - `max_format=2` allows format 2, which is faster for a large store. The default is format 1, which every version
-          can read.
-        - With `rescue=true`, a node whose files are missing sends its last state, and needs no quorum. See
-          src-docs/operations/node-is-out.md.
-      x-described-parameters: [max_format, rescue]
+      parameters:
+        - name: max_format
+          in: query
+          description: With 2, the node may send format 2, which is faster for a large store. The default is format 1.
+          schema:
+            type: integer
+        - name: rescue
+          in: query
+          description: >-
+            A node whose files are missing sends its last state, and needs no quorum. See
+            src-docs/operations/node-is-out.md.
+          schema:
+            type: boolean
+            default: false
       responses:
         '200':
           description: The snapshot
@@ -3314,10 +3317,20 @@ paths:
         - Probes
       operationId: health
       summary: Check whether the node serves linearizable requests
-      description: >-
-        With the query parameter `serializable=true`, the check ignores a missing leader. With `exclude=NOSPACE`, it
-        ignores that alarm.
-      x-described-parameters: [serializable, exclude]
+      parameters:
+        - name: serializable
+          in: query
+          description: Ignore a missing leader.
+          schema:
+            type: boolean
+            default: false
+        - name: exclude
+          in: query
+          description: The alarms to ignore, such as `NOSPACE`
+          schema:
+            type: array
+            items:
+              type: string
       responses:
         '200':
           description: The node is healthy.
@@ -3399,8 +3412,14 @@ paths:
         - Probes
       operationId: ready
       summary: Check whether the node serves linearizable requests
-      description: With the query parameter `exclude=linearizable_read`, the check ignores a missing leader.
-      x-described-parameters: [exclude]
+      parameters:
+        - name: exclude
+          in: query
+          description: The checks to skip. With `linearizable_read`, the node ignores a missing leader.
+          schema:
+            type: array
+            items:
+              type: string
       responses:
         '200':
           description: The node is ready.
@@ -3471,6 +3490,19 @@ components:
       in: query
       description: >-
         A revision (`42`), a time in RFC 3339 (write `+` as `%2B`), or a distance from now by the node's clock (`-1h30m`)
+      schema:
+        type: string
+    Once:
+      name: once
+      in: query
+      description: Make the write exactly once. It also needs the header `X-KV-Once`.
+      schema:
+        type: boolean
+        default: false
+    OnceHeader:
+      name: X-KV-Once
+      in: header
+      description: The id of an exactly-once write, as `SESSION/SEQUENCE/MARK`. See `POST /api/v1/sessions`.
       schema:
         type: string
     Consistency:
@@ -4442,24 +4474,12 @@ components:
             connected:
               type: boolean
               description: Whether the leader has heard from the member recently
-            heard:
-              type: boolean
-              deprecated: true
-              description: An alias of `connected`
             commit_index:
               type: string
               description: The last log index that the member knows to be committed
-            chosen_slot:
-              type: string
-              deprecated: true
-              description: An alias of `commit_index`
             durable_index:
               type: string
               description: The last log index that the member has recorded on its disk as committed
-            durable_slot:
-              type: string
-              deprecated: true
-              description: An alias of `durable_index`
             lag:
               type: string
               description: The commit index of the leader minus the commit index of the member
@@ -4478,10 +4498,6 @@ components:
         log_index:
           type: string
           description: The log index of that configuration
-        slot:
-          type: string
-          deprecated: true
-          description: An alias of `log_index`
     Placement:
       type: object
       description: Where a member runs, and its priority as a leader
@@ -4568,17 +4584,9 @@ components:
         commit_index:
           type: string
           description: The last log index that the node knows to be committed
-        chosen_slot:
-          type: string
-          deprecated: true
-          description: An alias of `commit_index`
         applied_index:
           type: string
           description: The last log index that the node has applied
-        applied_slot:
-          type: string
-          deprecated: true
-          description: An alias of `applied_index`
         revision:
           type: string
           description: The revision of the store on this node
@@ -4588,10 +4596,6 @@ components:
         config_committed:
           type: boolean
           description: Whether the newest configuration applies and is replicated, so that the next change can start
-        settled:
-          type: boolean
-          deprecated: true
-          description: An alias of `config_committed`
         feature_level:
           type: integer
           description: The feature level, which is the version of the log format that all members support
@@ -4651,17 +4655,9 @@ components:
         commit_index:
           type: string
           description: The last log index that the node knows to be committed
-        chosen_slot:
-          type: string
-          deprecated: true
-          description: An alias of `commit_index`
         applied_index:
           type: string
           description: The last log index that the node has applied
-        applied_slot:
-          type: string
-          deprecated: true
-          description: An alias of `applied_index`
         revision:
           type: string
           description: The revision of the store on this node
@@ -4671,10 +4667,6 @@ components:
         config_committed:
           type: boolean
           description: Whether the newest configuration applies and is replicated, so that the next change can start
-        settled:
-          type: boolean
-          deprecated: true
-          description: An alias of `config_committed`
         feature_level:
           type: integer
           description: The feature level, which is the version of the log format that all members support

@@ -73,18 +73,18 @@ class GeneratedClientIT {
         put("app/color", "red");
         put("app/color", "blue");
 
-        Entry entry = keys.getKey("app/color", null, null, null, null);
+        Entry entry = keys.getKey("app/color", null, null, null, null, null);
         assertThat(entry.getValue()).isEqualTo("blue");
         assertThat(entry.getVersion()).isEqualTo("2");
         History history = keys.getHistory("app/color", null, null, null, null);
         assertThat(history.getItems()).hasSize(2);
-        assertThat(ranges.listKeys("app/", null, null, null, null, null, null, null, null)
+        assertThat(ranges.listKeys("app/", null, null, null, null, null, null, null, null, null, null)
                         .getItems())
                 .containsExactly(entry);
 
-        keys.deleteKey("app/color", null, null, null);
+        keys.deleteKey("app/color", null, null, null, null, null);
         assertThatExceptionOfType(ApiException.class)
-                .isThrownBy(() -> keys.getKey("app/color", null, null, null, null))
+                .isThrownBy(() -> keys.getKey("app/color", null, null, null, null, null))
                 .satisfies(failure -> {
                     Problem problem = client.getObjectMapper().readValue(failure.getResponseBody(), Problem.class);
                     assertThat(problem.getCode()).isEqualTo("key_not_found");
@@ -99,7 +99,7 @@ class GeneratedClientIT {
                         new Operation().put(new OperationPut().key("new").value("1")))
                 .addSuccessItem(new Operation().get(new OperationGet().key("new")));
 
-        TransactionResult result = ranges.runTransaction(transaction);
+        TransactionResult result = ranges.runTransaction(transaction, null, null);
 
         assertThat(result.getSucceeded()).isTrue();
         assertThat(result.getResults().get(1).getItems())
@@ -137,6 +137,6 @@ class GeneratedClientIT {
 
     private void put(String key, String value) throws IOException, ApiException {
         File body = Files.writeString(directory.resolve("value"), value).toFile();
-        keys.putKey(key, null, null, null, null, null, body);
+        keys.putKey(key, null, null, null, null, null, null, null, body);
     }
 }

@@ -240,7 +240,7 @@ public record NodeConfig(
     }
 
     private static long tailEntries(NodeSettings.Storage settings) {
-        return settings.tailEntries().orElse(settings.tailSlots().orElse(DEFAULT_TAIL_ENTRIES));
+        return settings.tailEntries().orElse(DEFAULT_TAIL_ENTRIES);
     }
 
     private static long notNegative(long revisions) {

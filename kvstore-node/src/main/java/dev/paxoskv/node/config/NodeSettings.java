@@ -637,9 +637,6 @@ public interface NodeSettings {
          */
         OptionalLong tailEntries();
 
-        /** A deprecated alias of {@code storage.tail-entries}, which takes precedence. */
-        OptionalLong tailSlots();
-
         /**
          * The maximum size of the applied log entries that the node keeps. The node reads all of them when it starts.
          */

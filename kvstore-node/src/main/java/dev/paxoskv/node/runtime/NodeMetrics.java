@@ -167,20 +167,7 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                 NodeStatus::pendingReads);
         gauge(status, "paxoskv.stored.bytes", "Size of the data directory", each -> (double) each.storedBytes());
         watchSpace(() -> status.get().space());
-        watchDeprecated(status);
         etcd.include(() -> etcdStatus.families(status.get()));
-    }
-
-    private void watchDeprecated(Supplier<NodeStatus> status) {
-        gauge(
-                status,
-                "paxoskv.leader",
-                "Deprecated: use paxoskv_is_leader",
-                each -> each.role() == Role.LEADER ? 1 : 0);
-        gauge(status, "paxoskv.chosen.slot", "Deprecated: use paxoskv_commit_index", each ->
-                (double) each.commitIndex());
-        gauge(status, "paxoskv.applied.slot", "Deprecated: use paxoskv_applied_index", each ->
-                (double) each.appliedIndex());
     }
 
     /** Registers the metrics of the leases. */
@@ -453,11 +440,6 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
                         "Streams that this node has opened to another member",
                         "peer",
                         to.toString())
-                .increment();
-        Counter.builder("paxoskv.peer.connects")
-                .description("Deprecated: use paxoskv_peer_connections_total")
-                .tag("peer", to.toString())
-                .register(registry)
                 .increment();
     }
 

@@ -3,7 +3,7 @@ package dev.paxoskv.node.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.PaxosKvClient;
@@ -102,7 +102,7 @@ class JavaRecipesTest {
     }
 
     private static String clientLibraries() {
-        return Stream.of(PaxosKvClient.class, JsonNode.class, JsonFactory.class, JsonAlias.class, Nullable.class)
+        return Stream.of(PaxosKvClient.class, JsonNode.class, JsonFactory.class, JsonFormat.class, Nullable.class)
                 .map(type -> Path.of(URI.create(type.getProtectionDomain()
                                 .getCodeSource()
                                 .getLocation()

@@ -20,11 +20,8 @@ public record Member(int index, String name, NodePorts ports, NodeProcess proces
     /** The last slot that it knows as chosen; -1 if it has not applied all slots up to there, or does not answer. */
     long settledSlot() {
         var status = http.status();
-        // the previous build uses the old names
-        long chosen =
-                status.path("commit_index").asLong(status.path("chosen_slot").asLong(-1));
-        long applied =
-                status.path("applied_index").asLong(status.path("applied_slot").asLong(-2));
+        long chosen = status.path("commit_index").asLong(-1);
+        long applied = status.path("applied_index").asLong(-2);
         return chosen == applied ? chosen : -1;
     }
 

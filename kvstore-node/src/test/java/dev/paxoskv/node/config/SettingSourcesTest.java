@@ -204,14 +204,9 @@ class SettingSourcesTest {
     }
 
     @Test
-    void tailSlotsIsAnAliasOfTailEntries() {
+    void readsTheLengthOfTheTail() {
         assertThat(config().replica().tail().slots()).isEqualTo(100_000);
-        assertThat(config("STORAGE_TAIL_SLOTS=7").replica().tail().slots()).isEqualTo(7);
-        assertThat(config("STORAGE_TAIL_SLOTS=7", "STORAGE_TAIL_ENTRIES=9")
-                        .replica()
-                        .tail()
-                        .slots())
-                .isEqualTo(9);
+        assertThat(config("STORAGE_TAIL_ENTRIES=7").replica().tail().slots()).isEqualTo(7);
     }
 
     @Test

@@ -70,7 +70,7 @@ class MetricsPageTest {
             String help = Objects.requireNonNullElse(meter.getId().getDescription(), "");
             assertThat(help).as("the description of %s", name).isNotBlank();
             page.add(
-                    help.startsWith("Deprecated") ? "deprecated." + name : name.replaceFirst("^paxoskv_", ""),
+                    name.replaceFirst("^paxoskv_", ""),
                     "`" + name + "`",
                     type(meter),
                     PageTemplate.code(meter.getId().getTags().stream().map(Tag::getKey)),

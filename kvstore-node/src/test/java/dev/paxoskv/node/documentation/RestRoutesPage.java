@@ -319,9 +319,6 @@ final class RestRoutesPage {
     /** Returns the description of a parameter or field, followed by what its schema says about its values. */
     private String explanation(String description, JsonNode schema) {
         List<String> parts = new ArrayList<>();
-        if (schema.path("deprecated").asBoolean()) {
-            parts.add("Deprecated.");
-        }
         parts.add(sentence(description));
         if (schema.has("enum")) {
             parts.add(text(schema.get("enum")

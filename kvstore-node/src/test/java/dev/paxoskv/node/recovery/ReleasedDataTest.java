@@ -99,7 +99,7 @@ class ReleasedDataTest {
                 "--peer=h:3000",
                 "--http=h:4000",
                 "--grpc=h:5000");
-        assertThat(report.get("slot")).isNotNull().isEqualTo(report.get("log_index"));
+        assertThat(report.path("log_index").asLong()).isPositive();
         JsonNode expected = recorded("snapshot.json");
         try (SingleNode node = new SingleNode(restored)) {
             assertContent(node, expected);

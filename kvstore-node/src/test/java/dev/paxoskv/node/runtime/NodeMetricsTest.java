@@ -51,19 +51,18 @@ class NodeMetricsTest {
     }
 
     @Test
-    void deprecatedMetricsHaveTheValuesOfTheirSuccessors() {
+    void showsTheIndexesTheRoleAndTheConnections() {
         LocalKeyValueService store = new LocalKeyValueService();
         metrics.watch(store::status);
         store.write(Operation.Put.of(new byte[] {1}, new byte[0])).join();
-        assertThat(gauge("paxoskv.chosen.slot")).isPositive().isEqualTo(gauge("paxoskv.commit.index"));
-        assertThat(gauge("paxoskv.applied.slot")).isPositive().isEqualTo(gauge("paxoskv.applied.index"));
-        assertThat(gauge("paxoskv.leader")).isEqualTo(1);
+        assertThat(gauge("paxoskv.commit.index")).isPositive().isEqualTo(gauge("paxoskv.applied.index"));
+        assertThat(gauge("paxoskv.is.leader")).isEqualTo(1);
         store.lead(false);
-        assertThat(gauge("paxoskv.leader")).isZero();
+        assertThat(gauge("paxoskv.is.leader")).isZero();
 
         metrics.connected(OTHER);
         metrics.connected(OTHER);
-        assertThat(registry.get("paxoskv.peer.connects")
+        assertThat(registry.get("paxoskv.peer.connections")
                         .tag("peer", OTHER.toString())
                         .counter()
                         .count())

@@ -44,8 +44,7 @@ final class MemberChanges {
                 Names.pod(name, change.ordinal()),
                 host + ":" + Names.PEER_PORT,
                 host + ":" + Names.HTTP_PORT,
-                host + ":" + Names.GRPC_PORT,
-                /* expectedEpoch= */ "");
+                host + ":" + Names.GRPC_PORT);
         return sendToLeader(leader -> admin.addLearner(leader, change.epoch(), member));
     }
 

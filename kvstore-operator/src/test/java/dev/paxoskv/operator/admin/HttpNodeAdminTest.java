@@ -223,7 +223,7 @@ class HttpNodeAdminTest {
         answers.put("POST /api/v1/cluster/members?expected_epoch=7", new Answer(201, "{}"));
         answers.put("POST /api/v1/cluster/members/" + B + "/promote?expected_epoch=8", new Answer(200, "{}"));
         answers.put("PUT /api/v1/cluster/leader", new Answer(200, "{}"));
-        assertThat(admin.addLearner(HOST, 7, new NewMember(B, "demo-1", "h:3000", "h:4000", "h:5000", "")))
+        assertThat(admin.addLearner(HOST, 7, new NewMember(B, "demo-1", "h:3000", "h:4000", "h:5000")))
                 .isEqualTo(Reply.DONE);
         assertThat(admin.promote(HOST, 8, B)).isEqualTo(Reply.DONE);
         assertThat(admin.transferLeader(HOST, B)).isEqualTo(Reply.DONE);

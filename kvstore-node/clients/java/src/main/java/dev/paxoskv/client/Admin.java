@@ -40,7 +40,7 @@ public final class Admin {
 
     /** Adds the running node with this peer address as a learner. */
     public AddedMember addLearner(String peerAddress, long expectedEpoch) {
-        Call call = ClusterCalls.addLearner(new MemberWire.NewMember("", "", peerAddress, "", "", ""));
+        Call call = ClusterCalls.addLearner(new MemberWire.NewMember("", "", peerAddress, "", ""));
         return rest.send(ClusterCalls.inEpoch(expectedEpoch, call), AddedMember.class);
     }
 

@@ -175,8 +175,7 @@ public final class RawRoutes {
     /** A request for the collection that has a key as a parameter is one for this key. */
     private static String pathOf(String uri) {
         String path = RequestTarget.pathOf(uri);
-        boolean namesKey = path.equals(KeyRoutes.COLLECTION)
-                && (hasParameter(uri, RequestTarget.KEY_BASE64) || hasParameter(uri, RequestTarget.KEY_B64));
+        boolean namesKey = path.equals(KeyRoutes.COLLECTION) && hasParameter(uri, RequestTarget.KEY_BASE64);
         return namesKey ? KeyRoutes.PREFIX : path;
     }
 

@@ -81,7 +81,7 @@ public final class MemberListCommand extends ClientCommand {
     private static ObjectNode json(ClusterInfo cluster, PlacementReport placements) {
         ObjectNode json = OutputJson.object();
         for (String field : new String[] {
-            "cluster_id", "config_epoch", "config_committed", "settled", "feature_level", "leader", "members", "removed"
+            "cluster_id", "config_epoch", "config_committed", "feature_level", "leader", "members", "removed"
         }) {
             if (cluster.json().has(field)) {
                 json.set(field, cluster.json().get(field));

@@ -82,6 +82,6 @@ record NewNode(
     }
 
     MemberWire.NewMember asCandidate(String asName) {
-        return new MemberWire.NewMember(id, asName, peer, http, grpc, "");
+        return new MemberWire.NewMember(id, asName, peer, http, grpc);
     }
 }

@@ -116,7 +116,6 @@ public final class RequestMetrics {
     public static final class Recorder {
 
         private final Map<Outcome, Counter> counters = new EnumMap<>(Outcome.class);
-        private final Map<Outcome, Timer> deprecated = new EnumMap<>(Outcome.class);
         private final Timer durations;
         private final SlowRequests slowRequests;
         private final String api;
@@ -135,27 +134,12 @@ public final class RequestMetrics {
                                 .tag("operation", operation)
                                 .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                                 .register(registry));
-                deprecated.put(outcome, deprecatedTimer(registry, api, operation, outcome));
             }
             durations = Timer.builder("paxoskv.request.duration")
                     .description("Duration of client requests, from the complete request to the response")
                     .tag("api", api)
                     .tag("operation", operation)
                     .serviceLevelObjectives(BUCKETS)
-                    .register(registry);
-        }
-
-        /** Returns a series of {@code paxoskv_requests_seconds}, which has its own values of the label {@code outcome}. */
-        private static Timer deprecatedTimer(MeterRegistry registry, String api, String operation, Outcome outcome) {
-            String label = switch (outcome) {
-                case REJECTED, CANCELED -> "refused";
-                case OK, UNAVAILABLE, UNKNOWN, FAILED -> outcome.name().toLowerCase(Locale.ROOT);
-            };
-            return Timer.builder("paxoskv.requests.seconds")
-                    .description("Deprecated: use paxoskv_requests_total and paxoskv_request_duration_seconds")
-                    .tag("api", api)
-                    .tag("operation", operation)
-                    .tag("outcome", label)
                     .register(registry);
         }
 
@@ -191,10 +175,6 @@ public final class RequestMetrics {
                 counter.increment();
             }
             durations.record(nanos, TimeUnit.NANOSECONDS);
-            Timer timer = deprecated.get(outcome);
-            if (timer != null) {
-                timer.record(nanos, TimeUnit.NANOSECONDS);
-            }
         }
     }
 }

@@ -317,15 +317,6 @@ class KeyRoutesTest extends HttpTestBase {
     }
 
     @Test
-    void acceptsTheDeprecatedParameterForTheKey() {
-        request().body("v").put(KV + "?key_b64=AP8=").then().statusCode(201);
-        assertThat(request().get(KV + "%00%FF").asString()).isEqualTo("v");
-        assertThat(request().get("/api/v1/kv?key_b64=AP8=").asString()).isEqualTo("v");
-        request().delete("/api/v1/kv?key_b64=AP8=").then().statusCode(204);
-        request().get(KV + "%00%FF").then().statusCode(404);
-    }
-
-    @Test
     void rejectsInvalidKeys() {
         assertProblem(request().get(KV), 400, "bad_request");
         assertProblem(raw().get(KV + "%zz"), 400, "bad_request");

@@ -74,16 +74,12 @@ class MembersTest extends HttpTestBase {
                 .isEqualTo(new JsonObject()
                         .put("config_epoch", "2")
                         .put("log_index", "102")
-                        .put("slot", "102")
                         .put("member_id", SECOND)
                         .put("name", "node-2"));
         JsonObject progress = new JsonObject()
                 .put("connected", true)
                 .put("commit_index", "1")
                 .put("durable_index", "1")
-                .put("heard", true)
-                .put("chosen_slot", "1")
-                .put("durable_slot", "1")
                 .put("lag", "0")
                 .put("protocol_version", 2);
         assertThat(json(request().get(MEMBERS + "/" + SECOND)))
@@ -115,35 +111,6 @@ class MembersTest extends HttpTestBase {
         assertThat(cluster.getString("config_epoch")).isEqualTo("5");
         assertThat(cluster.getJsonArray("removed")).isEqualTo(new JsonArray().add(SECOND));
         assertProblem(request().get(MEMBERS + "/" + SECOND), 404, "member_not_found");
-    }
-
-    @Test
-    void acceptsTheDeprecatedFieldsOfRequests() {
-        run("h2:3000", Optional.empty());
-        Response added = post(MEMBERS, """
-            {"expected_epoch":"1","peer":"h2:3000","http":"x:1","grpc":"x:2"}""");
-        assertThat(added.statusCode()).as(added.asString()).isEqualTo(201);
-        assertThat(cluster.requests()).containsExactly("1 AddLearner");
-        assertThat(json(request().get(MEMBERS + "/" + SECOND)).getMap())
-                .containsEntry("peer_address", "h2:3000")
-                .containsEntry("http_address", "x:1")
-                .containsEntry("grpc_address", "x:2");
-
-        json(jsonRequest().body("""
-            {"peer":"y:1","http":"y:2","grpc":"y:3"}""").patch(MEMBERS + "/" + SECOND + "?expected_epoch=2"));
-        assertThat(json(request().get(MEMBERS + "/" + SECOND)).getMap())
-                .containsEntry("peer_address", "y:1")
-                .containsEntry("http_address", "y:2")
-                .containsEntry("grpc_address", "y:3");
-    }
-
-    @Test
-    void adminStatusHasTheDeprecatedFields() {
-        put("a", "x");
-        assertThat(json(request().get("/api/v1/admin/status")).getMap())
-                .containsEntry("chosen_slot", "2")
-                .containsEntry("applied_slot", "2")
-                .containsEntry("settled", true);
     }
 
     @Test
@@ -285,7 +252,6 @@ class MembersTest extends HttpTestBase {
                 "x",
                 "[]",
                 "{\"peer_address\":1}",
-                "{\"peer\":\"h:1\",\"peer_address\":\"h:1\"}",
                 "{\"expected_epoch\":\"1\",\"peer_address\":\"h:1\"}",
                 "{}",
                 "{\"peers\":\"h:1\"}",

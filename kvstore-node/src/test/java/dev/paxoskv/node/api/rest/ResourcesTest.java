@@ -208,12 +208,9 @@ class ResourcesTest extends HttpTestBase {
                         .put("ballot", new JsonObject().put("round", "3").put("member_id", "00c0ffee00000001"))
                         .put("commit_index", "2")
                         .put("applied_index", "2")
-                        .put("chosen_slot", "2")
-                        .put("applied_slot", "2")
                         .put("revision", "2")
                         .put("config_epoch", "1")
                         .put("config_committed", true)
-                        .put("settled", true)
                         .put("feature_level", 1)
                         .put("members", members)
                         .put("removed", new JsonArray())
@@ -234,7 +231,6 @@ class ResourcesTest extends HttpTestBase {
                 .isEqualTo(new JsonObject()
                         .put("config_epoch", "1")
                         .put("config_committed", true)
-                        .put("settled", true)
                         .put("members", members)
                         .put("removed", new JsonArray()));
         store.lead(false);

@@ -79,7 +79,7 @@ class MemberCommandsTest {
     }
 
     private static String done(int epoch) {
-        return "{\"config_epoch\": \"%d\", \"slot\": \"50\"}".formatted(epoch);
+        return "{\"config_epoch\": \"%d\", \"log_index\": \"50\"}".formatted(epoch);
     }
 
     private static String problem(String code) {
@@ -277,12 +277,10 @@ class MemberCommandsTest {
                 .hasSize(1);
     }
 
-    /** Older nodes send the codes in the second row. */
-    @ParameterizedTest
-    @CsvSource({"change_in_progress, epoch_mismatch", "busy, epoch_moved"})
-    void retriesWithCurrentAndOlderNodes(String inProgress, String mismatch) {
-        node.answeringTo(POST, 409, problem(inProgress), () -> configuration(2, "voter", ""));
-        node.answeringTo(POST, 409, problem(mismatch));
+    @Test
+    void retriesAfterAnotherChange() {
+        node.answeringTo(POST, 409, problem("change_in_progress"), () -> configuration(2, "voter", ""));
+        node.answeringTo(POST, 409, problem("epoch_mismatch"));
         node.answeringTo(POST, 201, done(3), () -> configuration(3, "voter", "learner"));
 
         assertThat(run("member", "add", added.url()).text()).isEqualTo("n2 (" + SECOND + ") is a learner, epoch 3\n");

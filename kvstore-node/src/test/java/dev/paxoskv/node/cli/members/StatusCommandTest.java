@@ -102,19 +102,6 @@ class StatusCommandTest {
     }
 
     @Test
-    void readsTheNamesOfTheFirstRelease() {
-        bothNodesAreReady();
-        String[] command = {"status", "-o", "wide", "--endpoints", leader.url()};
-        String current = CommandLineRun.of(command).text();
-        leader.saysOfItsCluster(status("1", "leader", true)
-                .replace("commit_index", "chosen_slot")
-                .replace("applied_index", "applied_slot")
-                .replace("config_committed", "settled"));
-
-        assertThat(CommandLineRun.of(command).text()).isEqualTo(current).contains("committed");
-    }
-
-    @Test
     void theWholeClusterIsFoundFromOneEndpoint() {
         bothNodesAreReady();
 

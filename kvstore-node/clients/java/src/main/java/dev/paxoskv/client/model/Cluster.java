@@ -1,6 +1,5 @@
 package dev.paxoskv.client.model;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +31,8 @@ public record Cluster(
         String state,
         String detail,
         boolean ready,
-        @JsonAlias("chosen_slot") long commitIndex,
-        @JsonAlias("applied_slot") long appliedIndex,
+        long commitIndex,
+        long appliedIndex,
         long revision,
         @Nullable Leader leader,
         Ballot ballot,

@@ -1,6 +1,5 @@
 package dev.paxoskv.client.model;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +25,9 @@ public record MemberInfo(
      * @param lag the number of committed log entries that it lacks
      */
     public record Progress(
-            @JsonAlias("heard") boolean connected,
-            @JsonAlias("chosen_slot") long commitIndex,
-            @JsonAlias("durable_slot") long durableIndex,
+            boolean connected,
+            long commitIndex,
+            long durableIndex,
             long lag,
             int protocolVersion) {}
 }

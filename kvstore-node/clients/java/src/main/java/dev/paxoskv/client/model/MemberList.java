@@ -1,6 +1,5 @@
 package dev.paxoskv.client.model;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import java.util.List;
 
 /**
@@ -12,6 +11,6 @@ import java.util.List;
  */
 public record MemberList(
         long configEpoch,
-        @JsonAlias("settled") boolean configCommitted,
+        boolean configCommitted,
         List<MemberInfo> members,
         List<String> removed) {}

@@ -45,7 +45,7 @@ public final class JsonBody implements MessageBodyReader<Record> {
     /** The same with room for a transaction of this many operations. */
     public static <T extends Record> T read(byte[] body, Class<T> type, int operations) {
         String text = Json.text(body);
-        boolean texts = Layout.of(type).texts() != null;
+        boolean texts = Layout.of(type).isTexts();
         if (texts && text.length() > MAX_TEXTS_LENGTH) {
             throw Problem.invalid("the body must not be larger than " + MAX_TEXTS_LENGTH + " characters");
         }

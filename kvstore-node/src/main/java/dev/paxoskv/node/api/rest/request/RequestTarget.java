@@ -19,9 +19,6 @@ public final class RequestTarget {
     /** The parameter with a key in base64. */
     public static final String KEY_BASE64 = "key_base64";
 
-    /** Its deprecated alias. */
-    public static final String KEY_B64 = "key_b64";
-
     private final String path;
     private final Map<String, byte[]> parameters;
 
@@ -68,8 +65,7 @@ public final class RequestTarget {
                 int equals = part.indexOf('=');
                 String name = equals < 0 ? part : part.substring(0, equals);
                 String value = equals < 0 ? "" : part.substring(equals + 1);
-                String decoded = new String(unescape(name), UTF_8);
-                parameters.putIfAbsent(decoded.equals(KEY_B64) ? KEY_BASE64 : decoded, unescape(value));
+                parameters.putIfAbsent(new String(unescape(name), UTF_8), unescape(value));
             }
         }
         return parameters;

@@ -52,23 +52,7 @@ public final class Document {
                 .map(this::resolved)
                 .filter(parameter -> parameter.path("in").asText().equals(place))
                 .forEach(parameter -> names.add(parameter.path("name").asText()));
-        if (place.equals("query")) {
-            names.addAll(describedParameters(operation(route)));
-        }
         return names;
-    }
-
-    /**
-     * Returns the parameters that only the description of an operation has. A declared one would become an argument of
-     * the method in generated clients, and break its callers.
-     */
-    private static List<String> describedParameters(JsonNode operation) {
-        return operation
-                .path("x-described-parameters")
-                .valueStream()
-                .map(JsonNode::asText)
-                .filter(name -> operation.path("description").asText().contains("`" + name))
-                .toList();
     }
 
     /** Returns the statuses of success. */

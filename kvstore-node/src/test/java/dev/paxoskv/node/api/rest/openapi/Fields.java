@@ -3,7 +3,6 @@ package dev.paxoskv.node.api.rest.openapi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
@@ -54,10 +53,6 @@ public final class Fields {
         for (RecordComponent component : record.getRecordComponents()) {
             String type = component.getType() == boolean.class ? "boolean" : "string";
             fields.put(SnakeCaseStrategy.INSTANCE.translate(component.getName()), type);
-            JsonAlias alias = component.getAccessor().getAnnotation(JsonAlias.class);
-            if (alias != null) {
-                List.of(alias.value()).forEach(name -> fields.put(name, type));
-            }
         }
         return fields;
     }

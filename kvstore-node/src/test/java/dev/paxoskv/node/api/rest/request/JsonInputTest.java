@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import dev.paxoskv.client.internal.wire.AlsoNumber;
 import dev.paxoskv.client.internal.wire.Texts;
 import dev.paxoskv.client.model.Bytes;
@@ -26,7 +25,7 @@ class JsonInputTest {
             String value,
             @AlsoNumber(floating = true) String ttl,
             String id,
-            @JsonAlias("peer") String peerAddress) {}
+            String peerAddress) {}
 
     record Typed(String name, @Nullable String password, long maxKeys) {}
 
@@ -136,11 +135,7 @@ class JsonInputTest {
     }
 
     @Test
-    void aDeprecatedAliasWorksButIsNotSuggested() {
-        assertThat(texts("{\"peer\":\"a\"}".getBytes(UTF_8)).peerAddress()).isEqualTo("a");
-        assertThat(rejection(() -> texts("{\"peer\":1}".getBytes(UTF_8)))).isEqualTo("invalid peer: expected a string");
-        assertThat(rejection(() -> texts("{\"peer\":\"a\",\"peer_address\":\"a\"}".getBytes(UTF_8))))
-                .isEqualTo("give the field peer_address or its deprecated alias peer, not both");
+    void anUnknownFieldGetsTheKnownOnes() {
         assertThat(rejection(() -> texts("{\"pear\":\"a\"}".getBytes(UTF_8))))
                 .isEqualTo("unknown field pear: expected value, ttl, id, peer_address");
     }

@@ -71,7 +71,6 @@ public record Problem(int status, String code, String text, String outcome, bool
     public boolean isPassing() {
         return switch (code) {
             case "change_in_progress",
-                    "busy", // older nodes send this for change_in_progress
                     "not_caught_up",
                     "feature_level",
                     "no_leader",
@@ -82,9 +81,9 @@ public record Problem(int status, String code, String text, String outcome, bool
         };
     }
 
-    /** Whether the configuration has another epoch than the expected one. Older nodes send {@code epoch_moved}. */
+    /** Whether the configuration has another epoch than the expected one. */
     public boolean isEpochMismatch() {
-        return code.equals("epoch_mismatch") || code.equals("epoch_moved");
+        return code.equals("epoch_mismatch");
     }
 
     boolean isOfAnotherCluster() {

@@ -2,7 +2,6 @@ package dev.paxoskv.client.internal.wire;
 
 import static com.fasterxml.jackson.annotation.JsonFormat.Shape.NUMBER;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -24,8 +23,8 @@ public final class AdminWire {
             String state,
             String detail,
             boolean ready,
-            @JsonAlias("chosen_slot") long commitIndex,
-            @JsonAlias("applied_slot") long appliedIndex,
+            long commitIndex,
+            long appliedIndex,
             long revision,
             @JsonInclude @Nullable String clusterId,
             String membership,

@@ -1,6 +1,5 @@
 package dev.paxoskv.client.internal.wire;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +29,7 @@ public final class CommandWire {
     /** A file that {@code snapshot save} wrote. */
     public record Snapshot(
             String clusterId,
-            @JsonAlias("slot") long logIndex,
+            long logIndex,
             long revision,
             long compactRevision,
             long keys,
@@ -62,7 +61,7 @@ public final class CommandWire {
      * @param fromClusterId null if it is from etcd
      */
     public record Source(
-            @JsonAlias("slot") long logIndex,
+            long logIndex,
             long revision,
             long keys,
             @Nullable String fromClusterId) {}

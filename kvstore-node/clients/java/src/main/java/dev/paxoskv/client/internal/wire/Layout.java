@@ -1,6 +1,5 @@
 package dev.paxoskv.client.internal.wire;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -28,7 +27,7 @@ public final class Layout {
 
     private final List<Field> fields;
     private final Constructor<?> constructor;
-    private final @Nullable Texts texts;
+    private final boolean texts;
 
     /**
      * A component of the record.
@@ -38,7 +37,6 @@ public final class Layout {
      */
     public record Field(
             String name,
-            @Nullable String alias,
             @Nullable String base64Name,
             Class<?> type,
             boolean list,
@@ -66,7 +64,7 @@ public final class Layout {
             all.add(fieldOf(components[i]));
         }
         fields = List.copyOf(all);
-        texts = type.getAnnotation(Texts.class);
+        texts = type.isAnnotationPresent(Texts.class);
         try {
             constructor = type.getDeclaredConstructor(types);
         } catch (NoSuchMethodException e) {
@@ -78,7 +76,6 @@ public final class Layout {
     private static Field fieldOf(RecordComponent component) {
         Method accessor = component.getAccessor();
         accessor.setAccessible(true);
-        JsonAlias alias = accessor.getAnnotation(JsonAlias.class);
         JsonFormat format = accessor.getAnnotation(JsonFormat.class);
         String name = CAPITAL.matcher(component.getName()).replaceAll("_$0").toLowerCase(Locale.ROOT);
         Class<?> type = component.getGenericType() instanceof ParameterizedType list
@@ -86,7 +83,6 @@ public final class Layout {
                 : component.getType();
         return new Field(
                 name,
-                alias == null ? null : alias.value()[0],
                 type == Bytes.class ? name + Wire.BASE64 : null,
                 type,
                 component.getType() == List.class,
@@ -105,7 +101,8 @@ public final class Layout {
         return fields;
     }
 
-    public @Nullable Texts texts() {
+    /** Whether the record is marked as {@link Texts}. */
+    public boolean isTexts() {
         return texts;
     }
 
@@ -114,21 +111,18 @@ public final class Layout {
         for (Field field : fields) {
             if (field.unwrapped()
                     ? of(field.type()).accepts(name)
-                    : name.equals(field.name()) || name.equals(field.alias()) || name.equals(field.base64Name())) {
+                    : name.equals(field.name()) || name.equals(field.base64Name())) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns the names that an error suggests, which excludes the deprecated ones. */
+    /** Returns the names that an error suggests. */
     List<String> names() {
         List<String> names = new ArrayList<>();
         fields.forEach(
                 field -> names.addAll(field.unwrapped() ? of(field.type()).names() : List.of(field.name())));
-        if (texts != null) {
-            names.removeAll(List.of(texts.deprecated()));
-        }
         return names;
     }
 

@@ -113,16 +113,7 @@ final class RecordReader {
     private boolean isPresent(Field field, JsonNode object) {
         return field.unwrapped()
                 ? Layout.of(field.type()).fields().stream().anyMatch(inner -> isPresent(inner, object))
-                : plain(field, object) != null || find(object, field.base64Name()) != null;
-    }
-
-    private @Nullable JsonNode plain(Field field, JsonNode object) {
-        JsonNode value = find(object, field.name());
-        if (strict && value != null && find(object, field.alias()) != null) {
-            throw new IllegalArgumentException(
-                    "give the field " + field.name() + " or its deprecated alias " + field.alias() + ", not both");
-        }
-        return value == null ? find(object, field.alias()) : value;
+                : find(object, field.name()) != null || find(object, field.base64Name()) != null;
     }
 
     private @Nullable JsonNode find(JsonNode object, @Nullable String name) {
@@ -134,9 +125,8 @@ final class RecordReader {
         if (field.unwrapped()) {
             return components(object, Layout.of(field.type()), parent);
         }
-        String alias = field.alias();
-        Path path = parent.child(alias != null && !object.has(field.name()) ? alias : field.name());
-        JsonNode plain = plain(field, object);
+        Path path = parent.child(field.name());
+        JsonNode plain = find(object, field.name());
         JsonNode encoded = find(object, field.base64Name());
         if (field.list()) {
             return list(field, plain, encoded, parent);

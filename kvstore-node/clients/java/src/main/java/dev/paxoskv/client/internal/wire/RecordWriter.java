@@ -27,10 +27,8 @@ final class RecordWriter {
                 if (field.writesNull()) {
                     json.writeNullField(field.name());
                 }
-            } else if (layout.texts() == null) {
+            } else if (!layout.isTexts() || !value.equals("")) {
                 field(field, value, json);
-            } else if (!value.equals("")) {
-                named(field.name(), field, value, json);
             }
         }
     }
@@ -46,9 +44,6 @@ final class RecordWriter {
             byteStrings(field, (List<?>) value, json);
         } else {
             named(field.name(), field, value, json);
-            if (field.alias() != null) {
-                named(field.alias(), field, value, json);
-            }
         }
     }
 

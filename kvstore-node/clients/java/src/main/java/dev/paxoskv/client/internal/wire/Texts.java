@@ -5,10 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a small request of strings, whose body may be missing. An empty string is not sent, and neither is an alias. */
+/** Marks a small request of strings, whose body may be missing. An empty string is not sent. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
-public @interface Texts {
-    /** The deprecated fields, which errors do not suggest. */
-    String[] deprecated() default {};
-}
+public @interface Texts {}

@@ -19,7 +19,6 @@ import java.util.Set;
  *   <li>A long is a decimal string, because JavaScript rounds large numbers; with the shape NUMBER, a number.
  *   <li>{@code Bytes} are text if they are UTF-8, else base64 in a field with the suffix {@code _base64}. With
  *       the shape BINARY, text is base64 too if that is shorter.
- *   <li>A {@code @JsonAlias} is the name in an older release. Answers have both names, and either is read.
  *   <li>A null is left out, except with {@code @JsonInclude}.
  *   <li>Unknown fields are ignored. A missing one is null if it is {@code @Nullable}, else 0, false or empty.
  * </ul>

@@ -24,9 +24,9 @@ class WireTest {
     }
 
     @Test
-    void readsTheNamesOfTheFirstReleaseAndIgnoresThoseOfLaterOnes() {
+    void anAnswerMayLackFieldsAndHaveUnknownOnes() {
         Cluster cluster = read(
-                "{'applied_slot':'7','settled':true,'later':[{}],'members':[{'progress':{'heard':true}}]}",
+                "{'applied_index':'7','config_committed':true,'later':[{}],'members':[{'progress':{'connected':true}}]}",
                 Cluster.class);
         assertThat(cluster.appliedIndex()).isEqualTo(7);
         assertThat(cluster.configuration().configCommitted()).isTrue();
@@ -37,8 +37,8 @@ class WireTest {
     }
 
     @Test
-    void onlyAnswersRepeatAFieldUnderItsAlias() {
-        assertThat(write(new ClusterChange(2, 9))).isEqualTo("{'config_epoch':'2','log_index':'9','slot':'9'}");
+    void aRequestOfTextsOmitsEmptyStrings() {
+        assertThat(write(new ClusterChange(2, 9))).isEqualTo("{'config_epoch':'2','log_index':'9'}");
         assertThat(write(new MemberWire.Update("", "a:1", "", ""))).isEqualTo("{'peer_address':'a:1'}");
     }
 

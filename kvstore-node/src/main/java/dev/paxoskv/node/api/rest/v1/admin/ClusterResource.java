@@ -136,7 +136,7 @@ public class ClusterResource {
             RoutingContext http, @RestQuery(EPOCH) @Nullable String epoch, NewMember body) {
         Supplier<MemberDetails> node = () -> new MemberDetails(
                 optionalId(body.memberId()), body.name(), body.peerAddress(), body.httpAddress(), body.grpcAddress());
-        return members.add(context(http), () -> expectedEpoch(epoch, body.expectedEpoch()), node)
+        return members.add(context(http), () -> Parameters.expectedEpoch(epoch), node)
                 .thenApply(added -> RestResponse.ResponseBuilder.create(
                                 RestResponse.Status.CREATED,
                                 new AddedMember(
@@ -147,13 +147,6 @@ public class ClusterResource {
                                 "Location",
                                 "/api/v1/cluster/members/" + added.member().id())
                         .build());
-    }
-
-    private static long expectedEpoch(@Nullable String parameter, String field) {
-        if (parameter != null && !field.isEmpty()) {
-            throw Problem.invalid("give " + EPOCH + " in the query or in the body, not both");
-        }
-        return Parameters.expectedEpoch(parameter == null ? field : parameter);
     }
 
     /** Changes the name or the addresses of a member. */
