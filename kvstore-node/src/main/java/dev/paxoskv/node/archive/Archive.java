@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The archive of one cluster, for reading, as it was when it was opened. An archiver may write to it meanwhile. Methods throw
@@ -122,8 +123,8 @@ public final class Archive implements Backup {
      */
     public Replay stateAt(PointInTime point, Clock clock, Path workDirectory) throws IOException {
         Points points = new Points(files, catalog, clock);
-        Target target = find(points, point);
-        if (target.revision() == Target.ANY) {
+        ReplayPoint target = find(points, point);
+        if (target.revision() == ReplayPoint.ANY) {
             return replay(target, workDirectory);
         }
         Replay ahead = replay(target, workDirectory, warnings, replay -> pass(replay, target));
@@ -147,11 +148,11 @@ public final class Archive implements Backup {
     }
 
     /** Advances to the first command after the target's revision, or as far as the log is known. */
-    private void pass(Replay replay, Target target) throws IOException {
+    private void pass(Replay replay, ReplayPoint target) throws IOException {
         String unknown = ". Changes of users, roles and quotas after revision " + target.revision() + " may be missing";
         try {
             boolean ended =
-                    replay.advanceTo(target.slot(), (_, outcome) -> Target.revisionAfter(outcome) <= target.revision());
+                    replay.advanceTo(target.slot(), (_, outcome) -> ReplayPoint.revisionAfter(outcome) <= target.revision());
             if (ended && replay.view().revision() == target.revision()) {
                 catalog.gapAfter(target.window())
                         .ifPresent(gap -> warnings.accept("there is a gap " + gap.text() + unknown));
@@ -166,19 +167,19 @@ public final class Archive implements Backup {
 
     /** Takes one replay where {@link #stateAt} takes two, because the keys of an earlier revision can still be read. */
     @Override
-    public PastKeys keysAt(PointInTime point, Clock clock, Path workDirectory) throws IOException {
-        if (point.equals(END)) {
+    public PastKeys keysAt(@Nullable PointInTime point, Clock clock, Path workDirectory) throws IOException {
+        if (point == null) {
             Replay state = latest("--at", workDirectory);
             return new PastKeys(state.view(), state.view().revision(), state::close);
         }
         Points points = new Points(files, catalog, clock);
-        Target target = find(points, point);
+        ReplayPoint target = find(points, point);
         Replay state = checked(replay(target, workDirectory), points, target);
         return new PastKeys(
                 state.view(), Math.min(target.revision(), state.view().revision()), state::close);
     }
 
-    private Target find(Points points, PointInTime point) throws IOException {
+    private ReplayPoint find(Points points, PointInTime point) throws IOException {
         try {
             return points.exactly(point);
         } catch (UnreachablePointException unknown) {
@@ -200,16 +201,16 @@ public final class Archive implements Backup {
                                 + describe(files.store(), others));
     }
 
-    private static Replay checked(Replay replay, Points points, Target target) {
+    private static Replay checked(Replay replay, Points points, ReplayPoint target) {
         long reached = replay.view().revision();
-        if (target.revision() == Target.ANY || target.revision() <= reached) {
+        if (target.revision() == ReplayPoint.ANY || target.revision() <= reached) {
             return replay;
         }
         replay.close();
         throw points.beyond(target.window(), "revision " + target.revision(), "revision, " + reached);
     }
 
-    private static ArchiveException insideACommand(Target target, long reached) {
+    private static ArchiveException insideACommand(ReplayPoint target, long reached) {
         return new ArchiveException("revision " + target.revision()
                 + " is one of several that one expiry of leases created. The state after that is revision " + reached);
     }
@@ -230,7 +231,7 @@ public final class Archive implements Backup {
         if (!catalog.knowsItsEnd()) {
             throw new ArchiveException(Head.LOST + advice);
         }
-        return replay(Target.endOf(window), workDirectory);
+        return replay(ReplayPoint.endOf(window), workDirectory);
     }
 
     /** Returns the state after a slot. The caller closes it. */
@@ -239,14 +240,14 @@ public final class Archive implements Backup {
                 .filter(each -> each.firstSlot() <= slot && slot <= each.lastSlot())
                 .findFirst()
                 .orElseThrow(() -> new ArchiveException("log index " + slot + " is not restorable"));
-        return replay(new Target(window, slot, Target.ANY), workDirectory);
+        return replay(new ReplayPoint(window, slot, ReplayPoint.ANY), workDirectory);
     }
 
-    private Replay replay(Target target, Path workDirectory) throws IOException {
+    private Replay replay(ReplayPoint target, Path workDirectory) throws IOException {
         return replay(target, workDirectory, warnings, replay -> {
             if (replay.view().revision() < target.revision()) {
                 boolean _ = replay.advanceTo(
-                        target.slot(), (_, outcome) -> Target.revisionAfter(outcome) < target.revision());
+                        target.slot(), (_, outcome) -> ReplayPoint.revisionAfter(outcome) < target.revision());
             }
         });
     }
@@ -255,7 +256,7 @@ public final class Archive implements Backup {
         void of(Replay replay) throws IOException;
     }
 
-    private Replay replay(Target target, Path work, Consumer<String> damage, Advance advance) throws IOException {
+    private Replay replay(ReplayPoint target, Path work, Consumer<String> damage, Advance advance) throws IOException {
         Replay replay = Replay.towards(files, target, work, damage);
         try {
             advance.of(replay);
@@ -286,10 +287,10 @@ public final class Archive implements Backup {
             warnings.accept("the archive has no changes before " + Times.local(oldest.fromMillis()) + " (revision "
                     + oldest.firstRevision() + ")" + whereElse());
         }
-        Target start = from.isPresent() ? points.start(from.get()) : new Target(oldest, oldest.firstSlot(), Target.ANY);
-        Target end = to.isPresent()
+        ReplayPoint start = from.isPresent() ? points.start(from.get()) : new ReplayPoint(oldest, oldest.firstSlot(), ReplayPoint.ANY);
+        ReplayPoint end = to.isPresent()
                 ? points.near(to.get())
-                : Target.endOf(catalog.windows().getLast());
+                : ReplayPoint.endOf(catalog.windows().getLast());
         ChangeLog log = new ChangeLog(files, catalog, prefix, reader, warnings);
         log.read(start, end, workDirectory);
         // This can take another replay, and any change proves the order.
@@ -305,11 +306,11 @@ public final class Archive implements Backup {
             if (to instanceof PointInTime.Revision(long last)) {
                 backwards = first > last;
             } else {
-                Target end = points.near(to);
+                ReplayPoint end = points.near(to);
                 backwards = points.millis(to) <= end.window().toMillis() && first > revisionAt(end, work);
             }
         } else if (to instanceof PointInTime.Revision(long last)) {
-            Target start = points.near(from);
+            ReplayPoint start = points.near(from);
             backwards = points.millis(from) >= start.window().fromMillis() && revisionAt(start, work) > last;
         } else {
             backwards = points.millis(from) > points.millis(to);
@@ -319,7 +320,7 @@ public final class Archive implements Backup {
         }
     }
 
-    private long revisionAt(Target target, Path workDirectory) throws IOException {
+    private long revisionAt(ReplayPoint target, Path workDirectory) throws IOException {
         try (Replay replay = replay(target, workDirectory)) {
             return replay.view().revision();
         }

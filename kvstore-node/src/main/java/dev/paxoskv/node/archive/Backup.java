@@ -5,15 +5,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Past keys and their changes, from an archive or from a snapshot. Methods throw an {@link UnreachablePointException} for a
  * point that it does not have, and a {@link LocationException} if the work directory cannot be written.
  */
 public sealed interface Backup permits Archive, LoadedSnapshot {
-    /** The newest point of a backup, whatever its revision is. */
-    PointInTime END = new PointInTime.Revision(Long.MAX_VALUE);
-
     /** Returns "archive" or "snapshot", for messages. */
     String kind();
 
@@ -26,8 +24,8 @@ public sealed interface Backup permits Archive, LoadedSnapshot {
     /** Says in a sentence where it ends, so that users do not take a stale one for complete. */
     String end();
 
-    /** Returns the keys of a point. The caller closes them. */
-    PastKeys keysAt(PointInTime point, Clock clock, Path workDirectory) throws IOException;
+    /** Returns the keys of a point, or for null its newest ones. The caller closes them. */
+    PastKeys keysAt(@Nullable PointInTime point, Clock clock, Path workDirectory) throws IOException;
 
     /**
      * Reports the changes of the keys with a prefix, in order. Fails if the points are in the wrong order.

@@ -82,13 +82,13 @@ public final class ChangeLog {
         this.warnings = warnings;
     }
 
-    void read(Target start, Target end, Path workDirectory) throws IOException {
+    void read(ReplayPoint start, ReplayPoint end, Path workDirectory) throws IOException {
         List<RestoreWindow> windows = catalog.windows();
         int last = windows.indexOf(end.window());
         for (int i = windows.indexOf(start.window()); i <= last; i++) {
             RestoreWindow window = windows.get(i);
-            Target from = window.equals(start.window()) ? start : new Target(window, window.firstSlot(), Target.ANY);
-            Target to = i == last ? end : Target.endOf(window);
+            ReplayPoint from = window.equals(start.window()) ? start : new ReplayPoint(window, window.firstSlot(), ReplayPoint.ANY);
+            ReplayPoint to = i == last ? end : ReplayPoint.endOf(window);
             if (!readWindow(from, to, workDirectory)) {
                 return;
             }
@@ -104,17 +104,17 @@ public final class ChangeLog {
     }
 
     /** Returns false if nothing more is wanted. */
-    private boolean readWindow(Target from, Target to, Path workDirectory) throws IOException {
+    private boolean readWindow(ReplayPoint from, ReplayPoint to, Path workDirectory) throws IOException {
         try (Replay replay = Replay.towards(files, from, workDirectory, warnings)) {
-            if (from.revision() == Target.ANY) {
+            if (from.revision() == ReplayPoint.ANY) {
                 replay.advanceTo(from.slot());
             }
-            revision = Math.max(replay.view().revision(), from.revision() == Target.ANY ? 0 : from.revision());
+            revision = Math.max(replay.view().revision(), from.revision() == ReplayPoint.ANY ? 0 : from.revision());
             reader.reached(revision);
             try {
                 return replay.advanceTo(to.slot(), (operation, outcome) -> {
                             reportAdministration(replay, operation, outcome, from);
-                            return report(replay, operation, Target.revisionAfter(outcome), to.revision());
+                            return report(replay, operation, ReplayPoint.revisionAfter(outcome), to.revision());
                         })
                         && revision < to.revision();
             } catch (DamagedFileException damage) {
@@ -128,11 +128,11 @@ public final class ChangeLog {
     }
 
     /** The point of a revision includes what happens until the next one. */
-    private void reportAdministration(Replay replay, Operation request, Outcome outcome, Target from) {
+    private void reportAdministration(Replay replay, Operation request, Outcome outcome, ReplayPoint from) {
         Operation operation = request instanceof Operation.OnBehalf behalf ? behalf.operation() : request;
         if (outcome instanceof Outcome.Applied(Reply reply, boolean repeated)
                 && !repeated
-                && (from.revision() == Target.ANY || reply.revision() > from.revision())
+                && (from.revision() == ReplayPoint.ANY || reply.revision() > from.revision())
                 && isAdministration(operation, reply)) {
             reader.administered(new Administration(replay.millis(), user(request), reply.revision(), operation));
         }

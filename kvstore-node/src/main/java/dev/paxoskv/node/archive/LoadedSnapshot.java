@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A range of keys from a snapshot of PaxosKV or etcd, with the history that the snapshot has of them. The whole snapshot was
@@ -152,7 +153,10 @@ public final class LoadedSnapshot implements Backup, AutoCloseable {
     }
 
     @Override
-    public PastKeys keysAt(PointInTime point, Clock clock, Path workDirectory) {
+    public PastKeys keysAt(@Nullable PointInTime point, Clock clock, Path workDirectory) {
+        if (point == null) {
+            return new PastKeys(view, view.revision(), () -> {});
+        }
         long revision = revisionOf(point, clock);
         String name = point instanceof PointInTime.Revision
                 ? "revision " + revision
@@ -176,7 +180,7 @@ public final class LoadedSnapshot implements Backup, AutoCloseable {
     /** Returns a revision that the snapshot does not have if the point is outside of it. */
     private long revisionOf(PointInTime point, Clock clock) {
         if (point instanceof PointInTime.Revision(long revision)) {
-            return point.equals(END) ? view.revision() : revision;
+            return revision;
         }
         long millis = Points.millis(point, clock);
         long taken = label.takenMillis();

@@ -14,7 +14,7 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
     static final String BACKWARDS = "--from is after --to. Give the older point with --from";
 
     /** Returns where the state of a point is. */
-    Target exactly(PointInTime point) throws IOException {
+    ReplayPoint exactly(PointInTime point) throws IOException {
         if (point instanceof PointInTime.Revision(long revision)) {
             long oldest = catalog.windows().getFirst().firstRevision();
             if (revision < oldest) {
@@ -28,7 +28,7 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
     }
 
     /** Returns where a list of changes begins. */
-    Target start(PointInTime point) throws IOException {
+    ReplayPoint start(PointInTime point) throws IOException {
         if (!(point instanceof PointInTime.Revision)) {
             requirePast(millis(point));
         }
@@ -43,14 +43,14 @@ record Points(ArchiveFiles files, Catalog catalog, Clock clock) {
     }
 
     /** Returns the last restorable point up to this one, or else the first of all. */
-    Target near(PointInTime point) throws IOException {
+    ReplayPoint near(PointInTime point) throws IOException {
         if (point instanceof PointInTime.Revision(long revision)) {
             RestoreWindow window = newest(each -> each.firstRevision() <= revision);
-            return new Target(window, window.lastSlot(), revision);
+            return new ReplayPoint(window, window.lastSlot(), revision);
         }
         long millis = millis(point);
         RestoreWindow window = newest(each -> each.fromMillis() <= millis);
-        return new Target(window, lastSlotBefore(window, millis), Target.ANY);
+        return new ReplayPoint(window, lastSlotBefore(window, millis), ReplayPoint.ANY);
     }
 
     private RestoreWindow newest(Predicate<RestoreWindow> condition) {

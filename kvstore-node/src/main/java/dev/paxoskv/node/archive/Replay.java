@@ -86,7 +86,7 @@ public final class Replay implements AutoCloseable {
     }
 
     /** Starts with the newest snapshot before a target that is intact. */
-    static Replay towards(ArchiveFiles files, Target target, Path workDirectory, Consumer<String> warnings)
+    static Replay towards(ArchiveFiles files, ReplayPoint target, Path workDirectory, Consumer<String> warnings)
             throws IOException {
         List<Part.Snapshot> bases = target.bases();
         for (Part.Snapshot base : bases.subList(0, bases.size() - 1)) {

@@ -16,6 +16,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -38,6 +39,7 @@ public final class PlanFile implements Closeable {
     private static final int END = -1;
 
     private static final int END_OF_INCOMPLETE = -2;
+    private static final int NO_STAGE = -1;
     /** More than a key or value has. A damaged length must not exhaust the memory. */
     private static final int MAX_BYTES = RequestSize.MOST.bytes();
 
@@ -54,9 +56,19 @@ public final class PlanFile implements Closeable {
      *
      * @param value its old value
      * @param revision the point of the plan
-     * @param stage the one that writes this key; -1 if it was written before the plan
+     * @param stage the one that writes this key; null if it was written before the plan
      */
-    public record Anchor(byte[] key, byte[] value, long revision, int stage) {}
+    public record Anchor(byte[] key, byte[] value, long revision, @Nullable Integer stage) {
+        /** Whether the key exists when a stage begins. */
+        public boolean precedes(int other) {
+            return stage == null || stage < other;
+        }
+
+        /** Whether the key is still missing when a stage ends. */
+        public boolean follows(int other) {
+            return stage != null && stage > other;
+        }
+    }
 
     private final FileChannel file;
     private String cluster = "";
@@ -87,7 +99,7 @@ public final class PlanFile implements Closeable {
             write(anchor.key());
             write(anchor.value());
             out.writeLong(anchor.revision());
-            out.writeInt(anchor.stage());
+            out.writeInt(Objects.requireNonNullElse(anchor.stage(), NO_STAGE));
         }
 
         private Writer(Path path, String cluster, long magic) throws IOException {
@@ -174,7 +186,7 @@ public final class PlanFile implements Closeable {
         Reader reader = new Reader();
         for (Step step = reader.next(); step != null; step = reader.next()) {
             size = size.plus(step);
-            stepsBeforeAnchor += anchor != null && reader.stage < anchor.stage() ? 1 : 0;
+            stepsBeforeAnchor += anchor != null && anchor.follows(reader.stage) ? 1 : 0;
         }
     }
 
@@ -198,8 +210,13 @@ public final class PlanFile implements Closeable {
             }
             cluster = in.readUTF();
             if (magic == ORDERED_MAGIC) {
-                anchor = new Anchor(required(), required(), in.readLong(), in.readInt());
+                anchor = new Anchor(required(), required(), in.readLong(), stageOfAnchor());
             }
+        }
+
+        private @Nullable Integer stageOfAnchor() throws IOException {
+            int stored = in.readInt();
+            return stored == NO_STAGE ? null : stored;
         }
 
         /** Returns null after the last step. */
@@ -282,7 +299,7 @@ public final class PlanFile implements Closeable {
 
     private void executeInOrder(Batches batches, Batches.Store store) throws IOException {
         long toSkip = progress.done();
-        int stage = -1;
+        int stage = NO_STAGE;
         Reader reader = new Reader();
         for (Step step = reader.next(); step != null; step = reader.next()) {
             if (toSkip-- > 0) {

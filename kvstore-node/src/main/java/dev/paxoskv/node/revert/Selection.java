@@ -1,5 +1,7 @@
 package dev.paxoskv.node.revert;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.paxoskv.node.statemachine.store.Keys;
 
 /**
@@ -29,6 +31,12 @@ public record Selection(byte[] prefix, boolean oneKey, boolean onlyDeleted, bool
     /** Whether all deletions between the states are undone, each with the last value of its key. Two states do not show that. */
     public boolean followsDeletions() {
         return onlyDeleted && !oneRevision;
+    }
+
+    /** Names one of the selected keys, for messages. */
+    public String describe() {
+        String name = '"' + new String(prefix, UTF_8) + '"';
+        return oneKey ? "the key " + name : prefix.length == 0 ? "a key" : "a key with the prefix " + name;
     }
 
     /** Whether a difference in the range is of a selected kind. */

@@ -22,15 +22,16 @@ import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.input.PointInTime;
-import dev.paxoskv.node.kubernetes.undo.State;
+import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.kubernetes.undo.KeyReader;
 import dev.paxoskv.node.restclient.BulkWrites;
-import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.revert.Batches;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
 import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.store.KeyRange;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -63,17 +64,14 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
         return client.send(ClusterCalls.CONFIRMED_VIEW, Cluster.class).clusterId();
     }
 
-    /** The cluster has compacted a point, or does not know its revision. An archive may still have it. */
+    /** The history of the cluster does not reach a point. Another source may have it. */
     static final class NoHistoryException extends RuntimeException {
-        private final transient Problem problem;
+        /** The answer for a time inside the history whose revision is unknown; else null. */
+        final transient @Nullable Problem unclearTime;
 
-        NoHistoryException(Problem problem) {
-            super(problem.text(), null, false, false);
-            this.problem = problem;
-        }
-
-        Problem problem() {
-            return problem;
+        NoHistoryException(String message, @Nullable Problem unclearTime) {
+            super(message, null, false, false);
+            this.unclearTime = unclearTime;
         }
     }
 
@@ -85,7 +83,7 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
                         .revision();
     }
 
-    /** Returns when a revision was written. Empty if the cluster does not know that, or is too old to say it. */
+    /** Returns when a revision was written. Empty if the cluster does not know that. */
     OptionalLong timeOf(long revision) {
         Instant time = describe(revision).map(RevisionTime::time).orElse(null);
         return time == null ? OptionalLong.empty() : OptionalLong.of(time.toEpochMilli());
@@ -139,70 +137,59 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
      * NoHistoryException}. Returns the revision at which they are missing.
      */
     long deletedSince(long revision, Selection selection, Consumer<KeyValue> receiver) {
-        Pages<DiffPage.Item> items = PaxosKvClient.over(client.observed(ClusterKeys::checkDeletions))
+        Pages<DiffPage.Item> items = PaxosKvClient.over(history)
                 .diff(selected(selection), DiffOptions.since(revision).onlyDeleted())
                 .items();
         items.forEach(item -> receiver.accept(Objects.requireNonNull(entry(item.key(), item.before()))));
         return items.revision();
     }
 
-    /** Only members that follow deletions through the history end a diff with {@code atomic}. */
-    private static void checkDeletions(Answer answer) {
-        requireHistory(answer);
-        DiffPage page = answer.isSuccess() ? answer.as(DiffPage.class) : null;
-        if (page != null && page.cursor() == null && page.atomic() == null) {
-            throw new OperationFailure(
-                    OperationFailure.Kind.FAILED,
-                    "this member has an older release, which cannot find the last values of deleted keys; use an"
-                            + " upgraded member");
-        }
-    }
-
     /** Returns the oldest revision that can be read. The history of a key tells it without further permissions. */
-    long oldestRevision(Selection selection) {
-        Call call = KeyCalls.history(Bytes.of(selection.start())).with("limit", 1);
-        return Math.max(1, client.send(call, HistoryPage.class).compactRevision());
+    long oldestRevision(byte[] key) {
+        return Math.max(1, lastVersion(key).compactRevision());
     }
 
-    /**
-     * Returns the keys of a selection in their order. It and they can throw a {@link NoHistoryException}.
-     *
-     * @param revision null for the current one
-     */
+    /** Says how far back the history goes. */
+    String reach(byte[] key) {
+        long oldest = oldestRevision(key);
+        OptionalLong written = timeOf(oldest);
+        return "revision " + oldest + (written.isPresent() ? ", written at " + Times.withAge(written.getAsLong()) : "");
+    }
+
+    private HistoryPage lastVersion(byte[] key) {
+        return client.send(KeyCalls.history(Bytes.of(key)).with("limit", 1), HistoryPage.class);
+    }
+
+    /** Returns the selected keys of a {@linkplain #state state} in their order. */
     Iterator<KeyValue> keys(Selection selection, @Nullable Long revision) {
-        ReadOptions options = revision == null ? new ReadOptions() : new ReadOptions().revision(revision);
-        return PaxosKvClient.over(history).list(selected(selection), options).stream()
-                .map(ClusterKeys::entry)
-                .iterator();
+        return state(revision).range(selection.start(), selection.end(), true);
     }
 
     /**
-     * Returns a state for the undo of Kubernetes objects. Its reads can throw a {@link NoHistoryException}.
+     * Returns a state. Its reads can throw a {@link NoHistoryException}.
      *
      * @param revision null for the current one
      */
-    public State state(@Nullable Long revision) {
-        return new State() {
+    KeyReader state(@Nullable Long revision) {
+        return new KeyReader() {
             @Override
             public Iterator<KeyValue> range(byte[] from, byte[] to, boolean withValues) {
+                Keys keys = KeyRange.of(from, to).to() == null // of the prefixes in UTF-8, only the empty one has no end
+                        ? Keys.prefix("")
+                        : Keys.range(Bytes.of(from), Bytes.of(to));
                 ReadOptions options = withValues
                         ? new ReadOptions()
                         : new ReadOptions().keysOnly().pageSize(NAMES_AT_ONCE);
                 return PaxosKvClient.over(history)
-                        .list(
-                                Keys.range(Bytes.of(from), Bytes.of(to)),
-                                revision == null ? options : options.revision(revision))
+                        .list(keys, revision == null ? options : options.revision(revision))
                         .stream()
                         .map(ClusterKeys::entry)
                         .iterator();
             }
 
             @Override
-            public long deletionOf(byte[] key) {
-                return client.send(KeyCalls.history(Bytes.of(key)).with("limit", 1), HistoryPage.class).items().stream()
-                        .filter(HistoryPage.Version::deleted)
-                        .mapToLong(HistoryPage.Version::modRevision)
-                        .sum();
+            public boolean isDeletedAfter(byte[] key, long since) {
+                return lastVersion(key).items().stream().anyMatch(last -> last.deleted() && last.modRevision() > since);
             }
         };
     }
@@ -224,7 +211,8 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
 
     private static void requireHistory(Answer answer) {
         if (!answer.isSuccess() && NO_HISTORY.contains(Problem.of(answer).code())) {
-            throw new NoHistoryException(Problem.of(answer));
+            Problem problem = Problem.of(answer);
+            throw new NoHistoryException(problem.text(), problem.code().equals("compacted") ? null : problem);
         }
     }
 
@@ -258,8 +246,7 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
 
     /** The same, if another key also has this create revision, which is 0 for a missing key. */
     boolean writeWhile(byte[] key, long createRevision, List<Step> steps) {
-        return commit(transaction(
-                steps, List.of(new TxnBody.Condition(Bytes.of(key), "=", null, createRevision, null, null, null))));
+        return commit(transaction(steps, List.of(TxnBody.Condition.createRevisionIs(Bytes.of(key), createRevision))));
     }
 
     private boolean commit(TxnBody transaction) {
@@ -280,8 +267,7 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
         for (Step step : steps) {
             Bytes key = Bytes.of(step.key());
             byte[] value = step.value();
-            conditions.add(
-                    new TxnBody.Condition(key, "=", null, null, /* modRevision= */ step.seenRevision(), null, null));
+            conditions.add(TxnBody.Condition.modRevisionIs(key, step.seenRevision()));
             operations.add(
                     value == null
                             ? new TxnBody.Step(null, /* delete= */ only(key), null)

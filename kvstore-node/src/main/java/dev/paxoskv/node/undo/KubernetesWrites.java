@@ -2,7 +2,7 @@ package dev.paxoskv.node.undo;
 
 import dev.paxoskv.node.kubernetes.undo.Hazards;
 import dev.paxoskv.node.kubernetes.undo.Refusal;
-import dev.paxoskv.node.kubernetes.undo.Target;
+import dev.paxoskv.node.kubernetes.undo.NamespaceOrCrd;
 import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.revert.Batches;
@@ -24,7 +24,7 @@ public final class KubernetesWrites implements Batches.Store {
 
     private final ClusterKeys client;
     private final PlanFile.Anchor anchor;
-    private final Target target;
+    private final NamespaceOrCrd target;
     private final Duration pause;
     private int stage;
     private @Nullable Hazards known;
@@ -32,7 +32,7 @@ public final class KubernetesWrites implements Batches.Store {
     public KubernetesWrites(ClusterKeys client, PlanFile.Anchor anchor, Duration pause) {
         this.client = client;
         this.anchor = anchor;
-        this.target = Target.ofKey(anchor.key());
+        this.target = NamespaceOrCrd.ofKey(anchor.key());
         this.pause = pause;
     }
 
@@ -42,7 +42,7 @@ public final class KubernetesWrites implements Batches.Store {
         stage = next;
         known = null;
         try {
-            Thread.sleep(stage > 0 || anchor.stage() < 0 ? pause : Duration.ZERO);
+            Thread.sleep(stage > 0 || anchor.precedes(stage) ? pause : Duration.ZERO);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new OperationFailure(Kind.UNAVAILABLE, "interrupted between two stages");
@@ -77,12 +77,12 @@ public final class KubernetesWrites implements Batches.Store {
             case TERMINATING -> throw target.stillTerminating();
             case OTHER -> throw target.createdAnew(anchor.revision());
             case MISSING -> {
-                if (stage > anchor.stage()) {
+                if (anchor.precedes(stage)) {
                     throw new Refusal(target + " was deleted again. Run the command again for a new plan");
                 }
             }
             case SAME -> {
-                if (stage < anchor.stage()) {
+                if (anchor.follows(stage)) {
                     throw new Refusal(target + " is back already. Run the command again to see what remains");
                 }
             }

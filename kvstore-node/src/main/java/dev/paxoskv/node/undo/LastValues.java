@@ -2,119 +2,26 @@ package dev.paxoskv.node.undo;
 
 import dev.paxoskv.node.archive.ChangeLog;
 import dev.paxoskv.node.archive.Gap;
-import dev.paxoskv.node.archive.LocationException;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.Version;
-import java.io.Closeable;
-import java.io.EOFException;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * The last known state of each key, whether or not it was deleted afterwards. The keys are in memory, and the values in a
- * temporary file that only its owner can read. Its failures are {@link LocationException}s. Used by one thread.
- */
-public final class LastValues implements ChangeLog.Reader, Closeable {
-    /** The revisions, the version and the lease. */
-    private static final int NUMBER_BYTES = 4 * Long.BYTES;
-
-    private final Selection selection;
+/** Collects the last value of each selected key from the changes of a backup, whether or not it was deleted afterwards. */
+final class LastValues implements ChangeLog.Reader {
+    private final Selection keys;
+    private final ValueFile values;
     private final Consumer<String> warnings;
-    private final Path work;
-    private final FileChannel file;
-    private final Map<byte[], Place> places = new TreeMap<>(Keys::compare);
-    private long end;
     private long knownUpTo;
     private boolean afterGap;
 
-    /** A key keeps its place while its values fit, so the file does not grow with the number of writes. */
-    private record Place(long position, int room, int length) {}
-
-    public LastValues(Selection selection, Path work, Consumer<String> warnings) {
-        this.selection = selection;
+    LastValues(Selection keys, ValueFile values, Consumer<String> warnings) {
+        this.keys = keys;
+        this.values = values;
         this.warnings = warnings;
-        this.work = work;
-        try {
-            file = FileChannel.open(
-                    Files.createTempFile(Files.createDirectories(work), "paxoskv-revert-", ".values"),
-                    StandardOpenOption.READ,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.DELETE_ON_CLOSE);
-        } catch (IOException e) {
-            throw LocationException.ofWorkDirectory(work, e);
-        }
-    }
-
-    /** Replaces what is known of a key. */
-    public void add(KeyValue entry) {
-        if (selection.oneKey() && !Arrays.equals(entry.key(), selection.prefix())) {
-            return;
-        }
-        int length = NUMBER_BYTES + entry.value().length;
-        Place place = places.get(entry.key());
-        if (place != null && length <= place.room()) {
-            place = new Place(place.position(), place.room(), length);
-        } else {
-            place = new Place(end, place == null ? length : 2 * length, length);
-            end += place.room();
-        }
-        places.put(entry.key(), place);
-        ByteBuffer bytes = ByteBuffer.allocate(length)
-                .put(entry.value())
-                .putLong(entry.createRevision())
-                .putLong(entry.modRevision())
-                .putLong(entry.version())
-                .putLong(entry.lease())
-                .flip();
-        try {
-            while (bytes.hasRemaining()) {
-                file.write(bytes, place.position() + bytes.position());
-            }
-        } catch (IOException e) {
-            throw LocationException.ofWorkDirectory(work, e);
-        }
-    }
-
-    /** Returns the value of a key that was added. */
-    public byte[] valueOf(byte[] key) {
-        return read(key, Objects.requireNonNull(places.get(key))).value();
-    }
-
-    /** Returns all keys in their order. */
-    Iterator<KeyValue> keys() {
-        return places.entrySet().stream()
-                .map(each -> read(each.getKey(), each.getValue()))
-                .iterator();
-    }
-
-    private KeyValue read(byte[] key, Place place) {
-        ByteBuffer bytes = ByteBuffer.allocate(place.length());
-        try {
-            while (bytes.hasRemaining()) {
-                if (file.read(bytes, place.position() + bytes.position()) < 0) {
-                    throw new EOFException("the temporary file of the values is truncated");
-                }
-            }
-        } catch (IOException e) {
-            throw LocationException.ofWorkDirectory(work, e);
-        }
-        byte[] value = new byte[place.length() - NUMBER_BYTES];
-        bytes.flip().get(value);
-        return new KeyValue(key, value, bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
     }
 
     /** The last revision that the backup has shown. */
@@ -125,7 +32,7 @@ public final class LastValues implements ChangeLog.Reader, Closeable {
     @Override
     public boolean changed(ChangeLog.Change change) {
         if (!change.version().isTombstone()) {
-            add(KeyValue.of(change.key(), change.version()));
+            add(change.key(), change.version());
         }
         return true;
     }
@@ -133,7 +40,13 @@ public final class LastValues implements ChangeLog.Reader, Closeable {
     @Override
     public void deleting(byte[] key, Supplier<Optional<Version>> last) {
         if (afterGap) { // which may hide its last write
-            last.get().ifPresent(version -> add(KeyValue.of(key, version)));
+            last.get().ifPresent(version -> add(key, version));
+        }
+    }
+
+    private void add(byte[] key, Version version) {
+        if (!keys.oneKey() || Arrays.equals(key, keys.prefix())) {
+            values.add(KeyValue.of(key, version));
         }
     }
 
@@ -147,10 +60,5 @@ public final class LastValues implements ChangeLog.Reader, Closeable {
         afterGap = true;
         warnings.accept("the archive has a gap " + gap.text()
                 + "; a key that was written and deleted there gets an older value, or stays missing");
-    }
-
-    @Override
-    public void close() throws IOException {
-        file.close();
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,24 @@ class OrderedPlanTest {
             plan.finish(true);
         }
         return file;
+    }
+
+    @Test
+    void storesAnAnchorWithoutAStageAsMinusOne() throws IOException {
+        Path file = Files.createTempFile(directory, "revert", ".plan");
+        PlanFile.Anchor anchor = new PlanFile.Anchor(new byte[] {'N'}, new byte[1], 42, null);
+        try (PlanFile.Writer plan = new PlanFile.Writer(file, "cluster", anchor)) {
+            plan.finish(true);
+        }
+
+        assertThat(HexFormat.of().formatHex(Files.readAllBytes(file)))
+                .contains("000000014e" + "0000000100" + "000000000000002a" + "ffffffff");
+        try (PlanFile plan = PlanFile.open(file)) {
+            PlanFile.Anchor read = Objects.requireNonNull(plan.anchor());
+            assertThat(read.stage()).isNull();
+            assertThat(read.precedes(0)).isTrue();
+            assertThat(read.follows(0)).isFalse();
+        }
     }
 
     private static List<String> execute(Path file, String failAt, boolean rewinds) throws IOException {

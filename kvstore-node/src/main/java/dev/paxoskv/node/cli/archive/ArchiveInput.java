@@ -60,12 +60,12 @@ public final class ArchiveInput {
      *
      * @param instead names the command for a snapshot
      */
-    void useArchive(Console console, String instead, BackupInput.Use<Archive> use) {
+    <T> T useArchive(Console console, String instead, BackupInput.Use<Archive, T> use) {
         BackupInput input = of(console);
         input.location().snapshot().ifPresent(file -> {
             throw new CommandFailure(ExitCode.ERROR, file + " is a single file, not an archive. " + instead);
         });
-        input.useArchive(use);
+        return input.useArchive(use);
     }
 
     /** Returns the encryption of the newest snapshot; empty if it cannot be read, for example without the permission. */

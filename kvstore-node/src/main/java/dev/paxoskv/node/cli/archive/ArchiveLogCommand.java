@@ -95,7 +95,7 @@ final class ArchiveLogCommand implements Callable<Integer> {
         Optional<PointInTime> start = ArchiveInput.point("--from", from);
         Optional<PointInTime> end = ArchiveInput.point("--to", to);
         byte[] keys = prefix.getBytes(UTF_8);
-        input.of(console).use(KeyRange.ofPrefix(keys), work, hashCheck, backup -> {
+        return input.of(console).use(KeyRange.ofPrefix(keys), work, hashCheck, backup -> {
             if (backup instanceof Archive archive && (start.isPresent() || end.isPresent())) {
                 archive.catalog().doubts().forEach(this::warn);
             }
@@ -120,8 +120,8 @@ final class ArchiveLogCommand implements Callable<Integer> {
                 throw new CommandFailure(
                         ExitCode.ERROR, "the list is incomplete, because the archive has a gap in that period");
             }
+            return ExitCode.OK;
         });
-        return ExitCode.OK;
     }
 
     private void warn(Part.Doubt doubt) {

@@ -71,7 +71,8 @@ final class ArchiveRestoreCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void replay(Archive archive, Optional<PointInTime> point, RestoreOptions.Reader reader) throws IOException {
+    /** Returns the restored revision. */
+    private long replay(Archive archive, Optional<PointInTime> point, RestoreOptions.Reader reader) throws IOException {
         if (restore.wantedCluster().equals(Optional.of(archive.cluster()))) {
             throw new CommandFailure(ExitCode.USAGE, "--cluster-id must be a new id, not that of the archived cluster");
         }
@@ -87,6 +88,7 @@ final class ArchiveRestoreCommand implements Callable<Integer> {
             console.err()
                     .println("restoring revision " + revision + " of cluster " + archive.cluster() + ", as of " + time);
             reader.read(sink -> state.copyTo(new SnapshotProgress(console, sink)));
+            return revision;
         }
     }
 }

@@ -61,7 +61,7 @@ final class ArchiveStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        input.useArchive(console, ArchiveInput.CHECK_SNAPSHOT, archive -> {
+        return input.useArchive(console, ArchiveInput.CHECK_SNAPSHOT, archive -> {
             Optional<Encryption> encryption = input.encryptionOf(archive);
             List<String> lines = lines(archive);
             lines.add("encryption  "
@@ -71,8 +71,8 @@ final class ArchiveStatusCommand implements Callable<Integer> {
             output.print(console, lines, () -> json);
             ArchiveInput.requireIntact(archive.catalog().losses());
             maxAge.check(archive, System.currentTimeMillis(), Duration.ZERO);
+            return ExitCode.OK;
         });
-        return ExitCode.OK;
     }
 
     private static List<String> lines(Archive archive) {

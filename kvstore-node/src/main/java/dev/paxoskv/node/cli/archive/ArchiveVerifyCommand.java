@@ -53,14 +53,14 @@ final class ArchiveVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        input.useArchive(console, ArchiveInput.CHECK_SNAPSHOT, archive -> {
+        return input.useArchive(console, ArchiveInput.CHECK_SNAPSHOT, archive -> {
             long opened = System.currentTimeMillis();
             Verification result = archive.verify(work.path());
             output.print(console, lines(archive, result), () -> json(archive, result));
             ArchiveInput.requireIntact(result.problems());
             maxAge.check(archive, opened, DEFAULT_MAX_AGE);
+            return ExitCode.OK;
         });
-        return ExitCode.OK;
     }
 
     private static List<String> lines(Archive archive, Verification result) {

@@ -35,17 +35,16 @@ public record BackupInput(
         @Nullable String cluster) {
 
     /** The work of a command. */
-    public interface Use<B extends Backup> {
+    public interface Use<B extends Backup, T> {
         /** The backup can be read until this returns. */
-        void of(B backup) throws IOException;
+        T of(B backup) throws IOException;
     }
 
     /** Opens either kind. Of a snapshot, it verifies everything first, and keeps only the keys of the range. */
-    public void use(KeyRange range, WorkDirectory work, HashCheckOption hashCheck, Use<Backup> use) {
+    public <T> T use(KeyRange range, WorkDirectory work, HashCheckOption hashCheck, Use<Backup, T> use) {
         Optional<SnapshotLocation> file = location.snapshot();
         if (file.isEmpty()) {
-            useArchive(use::of);
-            return;
+            return useArchive(use::of);
         }
         String wanted = cluster == null || cluster.equals(LoadedSnapshot.ETCD)
                 ? cluster
@@ -58,7 +57,7 @@ public record BackupInput(
                 hashCheck,
                 console,
                 origin -> requireOrigin(file.get(), origin, wanted))) {
-            use.of(snapshot);
+            return use.of(snapshot);
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.ERROR, "cannot read " + file.get() + ": " + Causes.of(e));
         } catch (ArchiveException | StorageException rejected) {
@@ -80,11 +79,11 @@ public record BackupInput(
     }
 
     /** Opens an archive. */
-    void useArchive(Use<Archive> use) {
+    <T> T useArchive(Use<Archive, T> use) {
         Optional<ClusterId> wanted = Optional.ofNullable(cluster).map(BackupInput::clusterId);
         try (ArchiveStore store = location.openToRead(keys)) {
             try {
-                use.of(Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));
+                return use.of(Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));
             } catch (IOException e) {
                 throw new CommandFailure(ExitCode.ERROR, "cannot read " + store + ": " + Causes.of(e));
             }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
-import dev.paxoskv.node.archive.Backup;
 import dev.paxoskv.node.archive.PastKeys;
 import dev.paxoskv.node.cli.archive.ArchiveInput;
 import dev.paxoskv.node.cli.client.DecodeOptions;
@@ -25,7 +24,6 @@ import dev.paxoskv.node.statemachine.store.Keys;
 import java.time.Clock;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -110,14 +108,14 @@ public final class SnapshotGetCommand implements Callable<Integer> {
         }
         byte[] start = key.getBytes(UTF_8);
         KeyRange range = prefix ? KeyRange.ofPrefix(start) : new KeyRange(start, Keys.successor(start));
-        input.of(console).use(range, work, hashCheck, backup -> {
-            PointInTime point = Objects.requireNonNullElse(at, Backup.END);
-            try (PastKeys state = backup.keysAt(point, Clock.systemUTC(), work.path())) {
-                console.err().println("reading " + point.describe(state.revision()) + "; " + backup.end());
+        return input.of(console).use(range, work, hashCheck, backup -> {
+            try (PastKeys state = backup.keysAt(at, Clock.systemUTC(), work.path())) {
+                String point = at == null ? "revision " + state.revision() : at.describe(state.revision());
+                console.err().println("reading " + point + "; " + backup.end());
                 print(state.in(range), state.revision());
             }
+            return ExitCode.OK;
         });
-        return ExitCode.OK;
     }
 
     private void print(Iterator<KeyValue> keys, long revision) {

@@ -14,8 +14,8 @@ import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.undo.ClusterKeys;
-import dev.paxoskv.node.undo.Differences;
-import dev.paxoskv.node.undo.SourceChoice;
+import dev.paxoskv.node.undo.Goal.Baseline;
+import dev.paxoskv.node.undo.KeyGoal;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ public final class DiffCommand extends ClientCommand {
     private @Nullable PointInTime from;
 
     @Mixin
-    private Past past = new Past();
+    private SourceOptions sources = new SourceOptions();
 
     @Mixin
     private Output output = new Output();
@@ -68,14 +68,12 @@ public final class DiffCommand extends ClientCommand {
 
     @Override
     public Integer call() {
-        PointInTime point = keys.point("--from", past.orOfSnapshot(from, keys.selection()));
+        KeyGoal goal = keys.goal("--from", from, sources);
         try (ClusterKeys client = new ClusterKeys(endpoints.connect(), console.err()::println)) {
-            Differences differences =
-                    new Differences(console.err()::println, client, keys.selection(), point, this::print);
-            new SourceChoice(console.err()::println, client, past.source(console), differences).compare();
+            Baseline baseline = sources.plan(console, client, goal, this::print);
             console.out().flush();
-            console.err().println("compared with " + differences.description());
-            if (!differences.isComplete()) {
+            console.err().println("compared with " + baseline.description());
+            if (!baseline.isComplete()) {
                 throw new CommandFailure(
                         ExitCode.CONFLICT,
                         "the list may be incomplete, because some changes since the point are unknown");

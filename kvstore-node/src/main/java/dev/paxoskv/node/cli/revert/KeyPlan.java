@@ -4,16 +4,14 @@ import dev.paxoskv.node.cli.client.AuthorColumn;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.revert.Difference.Action;
 import dev.paxoskv.node.revert.PlanFile;
 import dev.paxoskv.node.revert.PlanSize;
-import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
 import dev.paxoskv.node.undo.ClusterKeys;
-import dev.paxoskv.node.undo.Differences;
-import dev.paxoskv.node.undo.SourceChoice;
+import dev.paxoskv.node.undo.Goal.Baseline;
+import dev.paxoskv.node.undo.KeyGoal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -61,27 +59,25 @@ final class KeyPlan {
     }
 
     /** Shows the plan, and writes it to a file. */
-    Planned into(Path file, Past past, Selection selection, PointInTime point) throws IOException {
-        Differences differences;
+    Planned into(Path file, SourceOptions sources, KeyGoal goal) throws IOException {
+        Baseline baseline;
         boolean isComplete;
         try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
-            differences = new Differences(console.err()::println, client, selection, point, each -> add(plan, each));
-            new SourceChoice(console.err()::println, client, past.source(console), differences).compare();
-            isComplete = omitted() == 0 && differences.isComplete();
+            baseline = sources.plan(console, client, goal, each -> add(plan, each));
+            isComplete = omitted() == 0 && baseline.isComplete();
             plan.finish(isComplete);
         }
         report.omitted(seen);
-        long revision = differences.revision();
         report.summary(
-                (selection.oneRevision() ? "undo revision " + (revision + 1) : "back to revision " + revision) + ": "
+                goal.title(baseline) + ": "
                         + planned(Action.RESTORE) + " to restore, " + planned(Action.RESET) + " to reset, "
                         + planned(Action.DELETE) + " to delete"
                         + ifAny(Action.KEEP, " with a later change to keep")
                         + ifAny(Action.SKIP, " with a lease to skip (see --include-leased)"),
-                revision,
+                baseline.revision(),
                 planned);
-        console.err().println("the plan goes back to " + differences.description());
-        checkComplete(differences);
+        console.err().println("the plan goes back to " + baseline.description());
+        checkComplete(baseline);
         if (!size.isOneTransaction()) {
             console.err()
                     .println(
@@ -131,11 +127,11 @@ final class KeyPlan {
         return planned(Action.KEEP) + planned(Action.SKIP);
     }
 
-    private void checkComplete(Differences differences) {
+    private void checkComplete(Baseline baseline) {
         if (atomic && omitted() > 0) {
             throw notAtomic(omitted() + " of " + seen + " keys have a later change or a lease");
         }
-        if (atomic && !differences.isComplete()) {
+        if (atomic && !baseline.isComplete()) {
             throw notAtomic("some changes since the point are unknown");
         }
         if (atomic && !size.isOneTransaction()) {

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.revert;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
-import dev.paxoskv.node.kubernetes.undo.Target;
+import dev.paxoskv.node.kubernetes.undo.NamespaceOrCrd;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -44,17 +44,17 @@ final class KubernetesOptions {
     private @Nullable Duration pause;
 
     /** Returns null if the command reverts plain keys. */
-    @Nullable Target target() {
+    @Nullable NamespaceOrCrd target() {
         if (namespace != null && crd != null) {
             throw new CommandFailure(ExitCode.USAGE, "give either --namespace or --crd");
         }
         String prefix = Objects.requireNonNullElse(etcdPrefix, "/registry");
         try {
             if (namespace != null) {
-                return Target.namespace(prefix, namespace);
+                return NamespaceOrCrd.namespace(prefix, namespace);
             }
             if (crd != null) {
-                return Target.crd(prefix, crd);
+                return NamespaceOrCrd.crd(prefix, crd);
             }
         } catch (IllegalArgumentException invalid) {
             String given = namespace != null ? "--namespace \"" + namespace : "--crd \"" + crd;

@@ -6,25 +6,24 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.TextTable;
 import dev.paxoskv.node.input.PointInTime;
-import dev.paxoskv.node.kubernetes.undo.Planner;
 import dev.paxoskv.node.kubernetes.undo.Refusal;
-import dev.paxoskv.node.kubernetes.undo.Target;
+import dev.paxoskv.node.kubernetes.undo.NamespaceOrCrd;
 import dev.paxoskv.node.kubernetes.undo.UndoPlan;
 import dev.paxoskv.node.kubernetes.undo.UndoPlan.Outcome;
 import dev.paxoskv.node.revert.Difference.Action;
 import dev.paxoskv.node.revert.PlanFile;
-import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.revert.Step;
+import dev.paxoskv.node.undo.BringBack;
 import dev.paxoskv.node.undo.ClusterKeys;
-import dev.paxoskv.node.undo.LastValues;
-import dev.paxoskv.node.undo.StateBeforeDeletion;
+import dev.paxoskv.node.undo.Goal.Baseline;
+import dev.paxoskv.node.undo.ValueFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,41 +36,37 @@ record KubernetesPlan(
         Console console,
         ClusterKeys client,
         RevertReport report,
-        Past past,
-        Target target,
+        SourceOptions sources,
+        NamespaceOrCrd target,
         @Nullable PointInTime to) {
 
     /** The objects that a warning names before the question. */
     private static final int NAMED_OBJECTS = 3;
 
-    private record Made(UndoPlan plan, long revision, String point) {}
-
     /** Shows the plan, and writes it to a file. */
     Planned into(Path file) throws IOException {
-        try (LastValues values = new LastValues(Selection.below(target.prefix()), past.workDirectory(), _ -> {})) {
-            StateBeforeDeletion.Use<Made> planning = (then, revision, point) -> {
-                UndoPlan plan = Planner.plan(target, revision, then, client.state(null), Instant.now(), values::add);
-                return new Made(plan, revision, point);
-            };
-            StateBeforeDeletion<Made> state =
-                    new StateBeforeDeletion<>(console.err()::println, client, past.source(console), target, planning);
-            Made made = state.use(to);
-            boolean isComplete = state.isComplete() && made.plan().isComplete();
+        try (ValueFile values = new ValueFile(sources.workDirectory())) {
+            BringBack.Result made = sources.plan(
+                    console,
+                    client,
+                    BringBack.of(target, to, client),
+                    each -> values.add(Objects.requireNonNull(each.before())));
+            boolean isComplete = made.baseline().isComplete() && made.plan().isComplete();
             if (!report.isDryRun()) {
                 write(made, values, file, isComplete);
             }
-            show(made);
+            show(made.plan(), made.baseline());
             return new Planned(made.plan().writes(), isComplete);
         } catch (Refusal refusal) {
             throw new CommandFailure(ExitCode.CONFLICT, "nothing was changed, because " + refusal.getMessage());
         }
     }
 
-    private void write(Made made, LastValues values, Path file, boolean isComplete) throws IOException {
+    private void write(BringBack.Result made, ValueFile values, Path file, boolean isComplete) throws IOException {
         PlanFile.Anchor anchor = new PlanFile.Anchor(
                 target.key(),
                 values.valueOf(target.key()),
-                made.revision(),
+                made.baseline().revision(),
                 made.plan().targetStage());
         try (PlanFile.Writer writer = new PlanFile.Writer(file, client.clusterId(), anchor)) {
             List<UndoPlan.Stage> stages = made.plan().stages();
@@ -88,8 +83,7 @@ record KubernetesPlan(
         }
     }
 
-    private void show(Made made) {
-        UndoPlan plan = made.plan();
+    private void show(UndoPlan plan, Baseline baseline) {
         if (report.showsAll()) {
             plan.stages().stream()
                     .flatMap(stage -> stage.groups().stream())
@@ -106,13 +100,13 @@ record KubernetesPlan(
         Map<String, Long> totals = new LinkedHashMap<>();
         Stream.of(Outcome.values()).forEach(outcome -> totals.put(nameOf(outcome), total(plan, outcome)));
         report.summary(
-                "back to revision " + made.revision() + ": " + total(plan, Outcome.RESTORE) + " to restore, "
+                "back to revision " + baseline.revision() + ": " + total(plan, Outcome.RESTORE) + " to restore, "
                         + total(plan, Outcome.KEEP) + " to keep, " + total(plan, Outcome.SKIP) + " to skip, "
                         + total(plan, Outcome.LOST) + " lost",
-                made.revision(),
+                baseline.revision(),
                 totals);
-        console.err().println("the plan goes back to " + made.point());
-        if (plan.targetStage() < 0) {
+        console.err().println("the plan goes back to " + baseline.description());
+        if (plan.targetStage() == null) {
             console.err().println(target + " is back already, so the plan has only what follows it");
         }
     }

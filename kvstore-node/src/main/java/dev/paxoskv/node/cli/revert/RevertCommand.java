@@ -10,13 +10,12 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.input.Causes;
 import dev.paxoskv.node.input.PointInTime;
-import dev.paxoskv.node.kubernetes.undo.Target;
-import dev.paxoskv.node.revert.Selection;
+import dev.paxoskv.node.kubernetes.undo.NamespaceOrCrd;
 import dev.paxoskv.node.shell.ShellWord;
 import dev.paxoskv.node.undo.ClusterKeys;
+import dev.paxoskv.node.undo.KeyGoal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -88,7 +87,7 @@ public final class RevertCommand extends ClientCommand {
     private @Nullable PointInTime to;
 
     @Mixin
-    private Past past = new Past();
+    private SourceOptions sources = new SourceOptions();
 
     @Mixin
     private AuthorColumn authors = new AuthorColumn();
@@ -116,19 +115,13 @@ public final class RevertCommand extends ClientCommand {
     @Option(names = "--resume", paramLabel = "FILE", description = "Continue the plan of an interrupted revert.")
     private @Nullable Path resume;
 
-    /** Makes a plan. */
-    private interface Planning {
-        /** Shows the plan, and writes it to an empty file unless this is a dry run. */
-        Planned into(Path file) throws IOException;
-    }
-
     public RevertCommand(Console console) {
         super(console);
     }
 
     @Override
     public Integer call() {
-        Target target = kubernetes.target();
+        NamespaceOrCrd target = kubernetes.target();
         checkOptions(target != null);
         Duration pause = kubernetes.pause(target != null || resume != null);
         RevertReport report = new RevertReport(console, output, dryRun);
@@ -137,9 +130,13 @@ public final class RevertCommand extends ClientCommand {
             if (resume != null) {
                 return execution.run(resume);
             }
-            return target == null
-                    ? revertKeys(client, report, execution)
-                    : run(confirmed(new KubernetesPlan(console, client, report, past, target, to)::into), execution);
+            if (target == null) {
+                return revertKeys(client, report, execution);
+            }
+            try (DraftFile draft = new DraftFile(sources.workDirectory())) {
+                Planned plan = new KubernetesPlan(console, client, report, sources, target, to).into(draft.path());
+                return isToExecute(plan) ? run(draft.keep(), execution) : ExitCode.OK;
+            }
         } catch (IOException e) {
             throw unusable(e);
         } catch (UncheckedIOException e) {
@@ -149,7 +146,7 @@ public final class RevertCommand extends ClientCommand {
 
     private void checkOptions(boolean ofKubernetes) {
         boolean ofKeys = keys.isGiven() || includeLeased || atomic;
-        if (resume != null && (ofKeys || ofKubernetes || to != null || past.isGiven() || dryRun)) {
+        if (resume != null && (ofKeys || ofKubernetes || to != null || sources.isGiven() || dryRun)) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--resume continues a plan: omit the keys, the point, --archive, --dry-run, --atomic and --include-leased");
@@ -172,53 +169,40 @@ public final class RevertCommand extends ClientCommand {
 
     private CommandFailure unusable(IOException failure) {
         return resume == null
-                ? CommandFailure.of(LocationException.ofWorkDirectory(past.workDirectory(), failure))
+                ? CommandFailure.of(LocationException.ofWorkDirectory(sources.workDirectory(), failure))
                 : new CommandFailure(ExitCode.ERROR, "cannot use the file of the plan: " + Causes.of(failure));
     }
 
     private int revertKeys(ClusterKeys client, RevertReport report, PlanExecution execution) throws IOException {
-        Selection selection = keys.selection();
-        PointInTime point = keys.point("--to", past.orOfSnapshot(to, selection));
+        KeyGoal goal = keys.goal("--to", to, sources);
         KeyPlan plan = new KeyPlan(console, client, report, authors, includeLeased, atomic);
-        Path file = confirmed(empty -> plan.into(empty, past, selection, point));
-        return atomic && file != null ? plan.executeAtomically() : run(file, execution);
+        try (DraftFile draft = new DraftFile(sources.workDirectory())) {
+            if (!isToExecute(plan.into(draft.path(), sources, goal))) {
+                return ExitCode.OK;
+            }
+            return atomic ? plan.executeAtomically() : run(draft.keep(), execution);
+        }
     }
 
-    /** Returns the file of a plan to execute; null if there is nothing to do. An atomic revert needs no file. */
-    private @Nullable Path confirmed(Planning planning) throws IOException {
-        // The plan has old values. Only its owner can read it, and Ctrl-C at the question must not leave it behind.
-        Path file = Files.createTempFile(Files.createDirectories(past.workDirectory()), "paxoskv-revert-", ".plan");
-        Thread discard = new Thread(() -> file.toFile().delete());
-        Runtime.getRuntime().addShutdownHook(discard);
-        boolean confirmed = false;
-        try {
-            Planned plan = planning.into(file);
-            confirmed = !dryRun && plan.writes() > 0 && confirm(plan.writes());
-            if (!confirmed && !plan.isComplete()) {
-                throw Planned.incomplete();
-            }
-        } finally {
-            if (!confirmed || atomic) {
-                Files.deleteIfExists(file);
-            }
-            Runtime.getRuntime().removeShutdownHook(discard);
+    /** Returns false for a dry run, and if there is nothing to write. */
+    private boolean isToExecute(Planned plan) throws IOException {
+        boolean writes = !dryRun && plan.writes() > 0;
+        if (writes && !yes) {
+            requireConfirmation(plan.writes());
         }
-        return confirmed ? file : null;
+        if (!writes && !plan.isComplete()) {
+            throw Planned.incomplete();
+        }
+        return writes;
     }
 
-    private int run(@Nullable Path file, PlanExecution execution) throws IOException {
-        if (file == null) {
-            return ExitCode.OK;
-        }
+    private int run(Path file, PlanExecution execution) throws IOException {
         console.err().println("if this is interrupted, continue with: paxoskv revert --resume " + ShellWord.of(file));
         return execution.run(file);
     }
 
-    /** Returns true, or fails: a script must not take an unanswered question for a revert. */
-    private boolean confirm(long writes) throws IOException {
-        if (yes) {
-            return true;
-        }
+    /** A script must not take an unanswered question for a revert. */
+    private void requireConfirmation(long writes) throws IOException {
         console.err().print("Revert " + writes + " keys? [y/N] ");
         console.err().flush();
         StringBuilder answer = new StringBuilder();
@@ -230,6 +214,5 @@ public final class RevertCommand extends ClientCommand {
         if (!Set.of("y", "yes").contains(answer.toString().strip().toLowerCase(Locale.ROOT))) {
             throw new CommandFailure(ExitCode.ERROR, "nothing was changed; answer y, or add --yes");
         }
-        return true;
     }
 }

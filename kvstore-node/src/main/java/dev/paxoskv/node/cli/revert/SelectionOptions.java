@@ -7,6 +7,7 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.PrefixOption;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.revert.Selection;
+import dev.paxoskv.node.undo.KeyGoal;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -51,7 +52,7 @@ final class SelectionOptions {
         return namesKeys() || onlyDeleted;
     }
 
-    Selection selection() {
+    private Selection selection() {
         String single = PrefixOption.key(key, prefix);
         String below = PrefixOption.prefix(key, prefix);
         if (single != null && (below != null || single.isEmpty())) {
@@ -64,18 +65,23 @@ final class SelectionOptions {
         return new Selection(start.getBytes(UTF_8), single != null, onlyDeleted, undo != null);
     }
 
-    /** Returns the older state: the value of the command's own option, or the state before the revision to undo. */
-    PointInTime point(String option, @Nullable PointInTime given) {
-        if (undo == null && given != null) {
-            return given;
+    /**
+     * Returns the goal for these keys.
+     *
+     * @param point the value of the command's own option
+     */
+    KeyGoal goal(String option, @Nullable PointInTime point, SourceOptions sources) {
+        Selection keys = selection();
+        if (undo == null && (point != null || sources.suppliesPoint())) {
+            return onlyDeleted ? new KeyGoal.Undelete(keys, point) : new KeyGoal.BackTo(keys, point);
         }
-        if (undo == null || given != null) {
+        if (undo == null || point != null) {
             throw new CommandFailure(ExitCode.USAGE, "give either " + option + " POINT or --undo REVISION");
         }
         if (undo < 2) {
             throw new CommandFailure(
                     ExitCode.USAGE, "invalid --undo " + undo + ": the first revision with a change is 2");
         }
-        return new PointInTime.Revision(undo - 1);
+        return new KeyGoal.UndoRevision(keys, undo);
     }
 }

@@ -14,10 +14,10 @@ public final class Deletions {
         REMOVED
     }
 
-    private final Target target;
+    private final NamespaceOrCrd target;
     private final NavigableMap<Long, Change> changes = new TreeMap<>();
 
-    public Deletions(Target target) {
+    public Deletions(NamespaceOrCrd target) {
         this.target = target;
     }
 

@@ -39,7 +39,7 @@ final class Dependencies {
     private final Set<StoredObject> deleted;
     private final Set<StoredObject> late;
 
-    Dependencies(Target target, StoredObject root, Inventory old) {
+    Dependencies(NamespaceOrCrd target, StoredObject root, Inventory old) {
         this.old = old;
         this.root = root;
         old.all().stream()
@@ -102,7 +102,7 @@ final class Dependencies {
     /** Returns the claims that a StatefulSet replaces with empty ones if they are missing. */
     List<StoredObject> replaceableClaimsOf(StoredObject object) {
         List<StoredObject> found = new ArrayList<>();
-        if (object.details() instanceof Details.Workload workload) {
+        if (object.kindFields() instanceof KindFields.Workload workload) {
             for (String prefix : workload.claimPrefixes()) {
                 String start = object.key().namespace() + "/" + prefix;
                 claims.subMap(start + '0', start + (char) ('9' + 1)).values().stream()

@@ -24,19 +24,19 @@ public final class Hazards {
             Set.of(ObjectKey.SERVICES, ObjectKey.CLAIMS, ObjectKey.RESOURCE_CLAIMS);
 
     private final Registry registry;
-    private final State now;
+    private final KeyReader now;
     private final Predicate<String> isWanted;
     private final Map<String, Holders> holders = new HashMap<>();
     private @Nullable Map<String, StoredObject> volumes;
     private long read;
     private long checked;
 
-    public Hazards(Target target, State now) {
+    public Hazards(NamespaceOrCrd target, KeyReader now) {
         this(target, now, _ -> true);
     }
 
     /** @param isWanted selects the names of the allocations that will be asked for */
-    Hazards(Target target, State now, Predicate<String> isWanted) {
+    Hazards(NamespaceOrCrd target, KeyReader now, Predicate<String> isWanted) {
         this.registry = target.registry();
         this.now = now;
         this.isWanted = isWanted;
@@ -81,44 +81,44 @@ public final class Hazards {
             return holdersLike(object).conflict(object, allocatable);
         }
         StoredObject volume = volumeOf(object);
-        if (volume == null || !(volume.details() instanceof Details.Volume details)) {
+        if (volume == null || !(volume.kindFields() instanceof KindFields.Volume fields)) {
             return Optional.empty();
         }
         String name = volume.key().name();
-        if (details.claimUid().isEmpty()) {
+        if (fields.claimUid().isEmpty()) {
             return Optional.of("its volume " + name + " was made available again, and may be empty. If it has the data,"
                     + " first set its spec.claimRef to this claim, with the UID " + object.uid());
         }
-        if (details.claimUid().equals(object.uid()) && volume.isTerminating()) {
+        if (fields.claimUid().equals(object.uid()) && volume.isTerminating()) {
             return Optional.of("its volume " + name + " is being deleted");
         }
-        if (details.claimUid().equals(object.uid()) && !details.reclaimPolicy().equals("Retain")) {
+        if (fields.claimUid().equals(object.uid()) && !fields.reclaimPolicy().equals("Retain")) {
             return Optional.of("its volume " + name + " is being deleted, because its reclaim policy is "
-                    + details.reclaimPolicy() + ". If it still has the data, first set that policy to Retain");
+                    + fields.reclaimPolicy() + ". If it still has the data, first set that policy to Retain");
         }
         return Optional.empty();
     }
 
     /** Returns why a claim that may return gets no volume. It is useful still: its StatefulSet creates no empty one. */
     Optional<String> lostVolume(StoredObject object) {
-        if (!(object.details() instanceof Details.Claim(String name)) || name.isEmpty()) {
+        if (!(object.kindFields() instanceof KindFields.Claim(String name)) || name.isEmpty()) {
             return Optional.empty();
         }
         StoredObject volume = volumeOf(object);
         if (volume == null) {
             return Optional.of("its volume " + name + " was deleted");
         }
-        return volume.details() instanceof Details.Volume details
-                        && !details.claimUid().equals(object.uid())
-                ? Optional.of("its volume " + name + " is now bound to another claim, " + details.claim())
+        return volume.kindFields() instanceof KindFields.Volume fields
+                        && !fields.claimUid().equals(object.uid())
+                ? Optional.of("its volume " + name + " is now bound to another claim, " + fields.claim())
                 : Optional.empty();
     }
 
     /** Returns the nodes that can reach the volume of a claim; none if it is not local. */
     List<ObjectKey> hostsOf(StoredObject object) {
         StoredObject volume = volumeOf(object);
-        return volume != null && volume.details() instanceof Details.Volume details
-                ? details.hosts().stream()
+        return volume != null && volume.kindFields() instanceof KindFields.Volume fields
+                ? fields.hosts().stream()
                         .map(host -> ObjectKey.clusterWide(ObjectKey.NODES, host))
                         .toList()
                 : List.of();
@@ -131,7 +131,7 @@ public final class Hazards {
     }
 
     private @Nullable StoredObject volumeOf(StoredObject object) {
-        if (!(object.details() instanceof Details.Claim(String name)) || name.isEmpty()) {
+        if (!(object.kindFields() instanceof KindFields.Claim(String name)) || name.isEmpty()) {
             return null;
         }
         if (volumes == null) {

@@ -36,7 +36,7 @@ final class Inventory {
      * @param values receives what was read
      */
     static Inventory read(
-            Registry registry, State state, BiPredicate<ObjectKey, KeyValue> wanted, Consumer<KeyValue> values) {
+            Registry registry, KeyReader state, BiPredicate<ObjectKey, KeyValue> wanted, Consumer<KeyValue> values) {
         Inventory found = new Inventory();
         byte[] start = null;
         for (Iterator<KeyValue> keys = keys(registry, state); keys.hasNext(); ) {
@@ -55,7 +55,7 @@ final class Inventory {
         return found;
     }
 
-    static Iterator<KeyValue> keys(Registry registry, State state) {
+    static Iterator<KeyValue> keys(Registry registry, KeyReader state) {
         byte[] prefix = registry.prefix().getBytes(UTF_8);
         return state.range(prefix, Keys.prefixEnd(prefix), false);
     }

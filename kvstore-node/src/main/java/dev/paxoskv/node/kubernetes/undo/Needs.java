@@ -38,10 +38,10 @@ final class Needs {
                                     + " is gone or being deleted, so Kubernetes would delete it again"
                             : "its data was deleted with its content " + key.name());
         }
-        if (found.details() instanceof Details.Content(String uid) && !uid.isEmpty() && !uid.equals(object.uid())) {
+        if (found.kindFields() instanceof KindFields.Content(String uid) && !uid.isEmpty() && !uid.equals(object.uid())) {
             return Optional.of("its content " + key.name() + " is now bound to another snapshot");
         }
-        return found.details() instanceof Details.Node node && object.details() instanceof Details.Workload pod
+        return found.kindFields() instanceof KindFields.Node node && object.kindFields() instanceof KindFields.Workload pod
                 ? node.evictions().stream()
                         .filter(taint -> pod.tolerations().stream().noneMatch(each -> each.tolerates(taint)))
                         .findFirst()
@@ -53,7 +53,7 @@ final class Needs {
     Map<String, BigDecimal> allocatable(StoredObject object) {
         return tied(object, Set.of(Tie.BOUND))
                 .flatMap(reference -> Stream.ofNullable(current.get(reference.key())))
-                .flatMap(found -> found.details() instanceof Details.Node node
+                .flatMap(found -> found.kindFields() instanceof KindFields.Node node
                         ? Stream.of(node.allocatable())
                         : Stream.<Map<String, BigDecimal>>empty())
                 .findFirst()

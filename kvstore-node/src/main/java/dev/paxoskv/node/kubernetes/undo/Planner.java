@@ -18,18 +18,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the return of a target: reads the objects that were deleted with it, lets {@link Verdicts} choose those that return,
+ * Plans the return of a target: reads the objects that were deleted with it, lets {@link ObjectOutcomes} choose those that return,
  * and lets {@link Dependencies} order them. If the target is back already, an earlier run has written all that precedes it,
  * and the plan has only the rest.
  */
 public final class Planner {
-    private final Target target;
-    private final State then;
-    private final State now;
+    private final NamespaceOrCrd target;
+    private final KeyReader then;
+    private final KeyReader now;
     private final Instant time;
     private final SortedMap<String, Map<Outcome, Long>> counts = new TreeMap<>();
 
-    private Planner(Target target, State then, State now, Instant time) {
+    private Planner(NamespaceOrCrd target, KeyReader then, KeyReader now, Instant time) {
         this.target = target;
         this.then = then;
         this.now = now;
@@ -44,14 +44,14 @@ public final class Planner {
      * @param oldValues receives the old value of each key that the plan may name, because the plan has no values
      */
     public static UndoPlan plan(
-            Target target, long revision, State then, State now, Instant time, Consumer<KeyValue> oldValues) {
+            NamespaceOrCrd target, long revision, KeyReader then, KeyReader now, Instant time, Consumer<KeyValue> oldValues) {
         Planner planner = new Planner(target, then, now, time);
-        long backSince = planner.checkTarget(revision);
+        Long backSince = planner.checkTarget(revision);
         return planner.plan(planner.readOld(oldValues), backSince);
     }
 
-    /** Returns the revision at which the target has returned; 0 if it is missing. */
-    private long checkTarget(long revision) {
+    /** Returns the revision at which the target has returned; null if it is missing. */
+    private @Nullable Long checkTarget(long revision) {
         KeyValue before = then.get(target.key());
         if (before == null) {
             throw new Refusal(target + " did not exist at revision " + revision
@@ -62,14 +62,14 @@ public final class Planner {
                     target + " was already terminating at revision " + revision + ". Choose an earlier point");
         }
         KeyValue current = now.get(target.key());
-        long created = current == null ? 0 : current.createRevision();
-        Target.Presence presence = target.presence(current, before.value());
-        if (created == before.createRevision() && presence != Target.Presence.TERMINATING) {
+        Long created = current == null ? null : current.createRevision();
+        NamespaceOrCrd.Presence presence = target.presence(current, before.value());
+        if (created != null && created == before.createRevision() && presence != NamespaceOrCrd.Presence.TERMINATING) {
             throw new Refusal(target + " still exists as the object of revision " + revision
                     + ". To bring back single objects, use --prefix");
         }
         return switch (presence) {
-            case MISSING -> 0;
+            case MISSING -> null;
             case TERMINATING -> throw target.stillTerminating();
             case OTHER -> throw target.createdAnew(revision);
             case SAME -> created;
@@ -132,7 +132,7 @@ public final class Planner {
                 _ -> {});
     }
 
-    private UndoPlan plan(Inventory old, long backSince) {
+    private UndoPlan plan(Inventory old, @Nullable Long backSince) {
         StoredObject root = old.get(target.object());
         if (root == null) {
             throw new Refusal(target + " has changed while the plan was made. Run the command again");
@@ -141,17 +141,18 @@ public final class Planner {
         List<StoredObject> deleted =
                 old.all().stream().filter(dependencies::isDeletedWithTarget).toList();
         Inventory current = readCurrent(List.copyOf(old.all()));
-        Verdicts verdicts = new Verdicts(target, old, current, dependencies, now, backSince, time);
-        verdicts.decide(root, deleted);
-        deleted.forEach(each -> count(each.key(), verdicts.isBroken(each) ? Outcome.LOST : verdicts.of(each)));
+        ObjectOutcomes outcomes = new ObjectOutcomes(target, old, current, dependencies, now, backSince, time);
+        outcomes.decide(root, deleted);
+        deleted.forEach(each -> count(each.key(), outcomes.isBroken(each) ? Outcome.LOST : outcomes.of(each)));
 
         List<StoredObject> returning = deleted.stream()
-                .filter(each -> verdicts.of(each) == Outcome.RESTORE && !each.equals(root))
+                .filter(each -> outcomes.of(each) == Outcome.RESTORE && !each.equals(root))
                 .toList();
         List<List<List<StoredObject>>> stages = new ArrayList<>(dependencies.stages(
                 returning.stream().filter(each -> !dependencies.isLate(each)).toList()));
-        int targetStage = backSince == 0 ? stages.size() : -1;
-        if (backSince == 0) {
+        Integer targetStage = null;
+        if (backSince == null) {
+            targetStage = stages.size();
             stages.add(List.of(List.of(root)));
         }
         stages.addAll(dependencies.stages(
@@ -160,8 +161,8 @@ public final class Planner {
                 stages.stream().map(this::keysOf).toList(),
                 targetStage,
                 counts,
-                verdicts.losses(),
-                Warnings.of(target, stages, old, current, dependencies, verdicts));
+                outcomes.losses(),
+                Warnings.of(target, stages, old, current, dependencies, outcomes));
     }
 
     private UndoPlan.Stage keysOf(List<List<StoredObject>> groups) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * The table of the fields in which an object names another one that it needs. Owner references and the volume of a claim
- * have more rules, which are in {@link Verdicts} and {@link Hazards}.
+ * have more rules, which are in {@link ObjectOutcomes} and {@link Hazards}.
  */
 final class References {
     /** What Kubernetes does with an object if the one that it names is missing. */
@@ -153,12 +153,12 @@ final class References {
                 .toList();
     }
 
-    static List<Reference> of(ObjectKey key, JsonNode object, Details details) {
-        Stream<Reference> special = switch (details) {
-            case Details.Workload workload when workload.startsPods() -> ofPods(key, object);
-            case Details.Claim(String volume) when volume.isEmpty() -> apply(OF_UNBOUND_CLAIM, key, object);
-            case Details.Mirror _ -> apply(OF_MIRRORED_SLICE, key, object);
-            case Details _ -> ofToken(key, object);
+    static List<Reference> of(ObjectKey key, JsonNode object, KindFields fields) {
+        Stream<Reference> special = switch (fields) {
+            case KindFields.Workload workload when workload.startsPods() -> ofPods(key, object);
+            case KindFields.Claim(String volume) when volume.isEmpty() -> apply(OF_UNBOUND_CLAIM, key, object);
+            case KindFields.Mirror _ -> apply(OF_MIRRORED_SLICE, key, object);
+            case KindFields _ -> ofToken(key, object);
         };
         return Stream.concat(apply(OF_RESOURCE.getOrDefault(key.resource(), List.of()), key, object), special)
                 .distinct()

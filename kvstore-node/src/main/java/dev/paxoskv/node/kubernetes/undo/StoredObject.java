@@ -23,7 +23,7 @@ record StoredObject(
         boolean isTerminating,
         List<Owner> owners,
         String finalizer,
-        Details details,
+        KindFields kindFields,
         List<Reference> references,
         List<Allocation> allocations) {
 
@@ -66,7 +66,7 @@ record StoredObject(
         JsonNode metadata = tree.path("metadata");
         String uid = metadata.path("uid").asText();
         String apiVersion = tree.path("apiVersion").asText();
-        Details details = uid.isEmpty() ? Details.NONE : Details.of(key.resource(), tree);
+        KindFields kindFields = uid.isEmpty() ? KindFields.NONE : KindFields.of(key.resource(), tree);
         return new StoredObject(
                 key,
                 uid,
@@ -85,8 +85,8 @@ record StoredObject(
                         .filter(name -> !HARMLESS_FINALIZERS.contains(name))
                         .findFirst()
                         .orElse(""),
-                details,
-                details instanceof Details.Recreated ? List.of() : References.of(key, tree, details),
+                kindFields,
+                kindFields instanceof KindFields.Recreated ? List.of() : References.of(key, tree, kindFields),
                 Allocations.of(key.resource(), tree));
     }
 

@@ -4,19 +4,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys to write back, and what users must know before.
  *
  * @param stages in the order of execution; controllers need time to see each one before the next
- * @param targetStage the index of the stage that has only the target; -1 if the target is back already
+ * @param targetStage the index of the stage that has only the target; null if the target is back already
  * @param counts the number of objects, by resource and outcome
  * @param losses what cannot return, or will not work, and why
  * @param warnings what returns, but may surprise
  */
 public record UndoPlan(
         List<Stage> stages,
-        int targetStage,
+        @Nullable Integer targetStage,
         SortedMap<String, Map<Outcome, Long>> counts,
         List<String> losses,
         List<Warning> warnings) {

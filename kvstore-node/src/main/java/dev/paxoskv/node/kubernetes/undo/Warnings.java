@@ -13,12 +13,12 @@ final class Warnings {
     private Warnings() {}
 
     static List<Warning> of(
-            Target target,
+            NamespaceOrCrd target,
             List<List<List<StoredObject>>> stages,
             Inventory old,
             Inventory current,
             Dependencies dependencies,
-            Verdicts verdicts) {
+            ObjectOutcomes outcomes) {
         List<List<StoredObject>> groups = stages.stream().flatMap(List::stream).toList();
         List<Warning> lines = new ArrayList<>();
         if (!target.isNamespace() && groups.stream().flatMap(List::stream).anyMatch(dependencies::isLate)) {
@@ -37,34 +37,34 @@ final class Warnings {
                         "returns together with objects that it owns. Restart kube-controller-manager first, because"
                                 + " its garbage collector remembers deleted owners, and could delete these again"),
                 false));
-        lines.addAll(describe(groups.stream().flatMap(List::stream), each -> ofReturning(each, verdicts), false));
+        lines.addAll(describe(groups.stream().flatMap(List::stream), each -> ofReturning(each, outcomes), false));
         lines.addAll(describe(
-                old.all().stream().filter(each -> !(isReplaced(each, current) && verdicts.isRecreated(each))),
+                old.all().stream().filter(each -> !(isReplaced(each, current) && outcomes.isRecreated(each))),
                 each -> ofOthers(target, each, current, dependencies),
                 true));
         return lines;
     }
 
-    private static Stream<String> ofReturning(StoredObject object, Verdicts verdicts) {
+    private static Stream<String> ofReturning(StoredObject object, ObjectOutcomes outcomes) {
         Stream.Builder<String> found = Stream.builder();
         if (!object.isReadable()) {
             found.add(
                     "encrypted or unreadable, and returns unchecked. If it has an owner or a service account that does"
                             + " not return before it, or was already being deleted, Kubernetes deletes it again");
         }
-        if (verdicts.hazards().hasUnreadableVolume(object)
+        if (outcomes.hazards().hasUnreadableVolume(object)
                 || (!object.isReadable() && object.key().is(ObjectKey.CLAIMS))) {
             found.add("the plan cannot check whether its volume still has the data");
         }
         if (!object.finalizer().isEmpty()) {
             found.add("what the finalizer " + object.finalizer() + " has removed does not return");
         }
-        if (object.details() instanceof Details.Workload workload
+        if (object.kindFields() instanceof KindFields.Workload workload
                 && workload.run() instanceof Run.Unfinished
-                && !verdicts.isBroken(object)) {
+                && !outcomes.isBroken(object)) {
             found.add("was not finished, and runs again");
         }
-        if (object.details() instanceof Details.Service service && service.hasLoadBalancer()) {
+        if (object.kindFields() instanceof KindFields.Service service && service.hasLoadBalancer()) {
             found.add("its load balancer does not return. A new one can have another address");
         }
         if (object.allocations().stream().anyMatch(each -> each.kind() == Allocations.Kind.NODE_PORT)) {
@@ -75,7 +75,7 @@ final class Warnings {
     }
 
     private static Stream<String> ofOthers(
-            Target target, StoredObject object, Inventory current, Dependencies dependencies) {
+            NamespaceOrCrd target, StoredObject object, Inventory current, Dependencies dependencies) {
         StoredObject existing = current.get(object.key());
         if (!dependencies.isDeletedWithTarget(object)) {
             return existing == null && !object.isReadable()

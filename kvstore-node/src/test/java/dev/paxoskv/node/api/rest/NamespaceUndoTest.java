@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -252,6 +253,45 @@ class NamespaceUndoTest extends HttpTestBase {
         assertThat(done(revert(UNDO + " --snapshot " + directory.resolve("nightly")))
                         .errors())
                 .contains("the snapshot ends at revision 7");
+        assertRestored();
+    }
+
+    @Test
+    void takesATimeFromTheClusterIfTheArchiveIsDamaged() throws IOException {
+        store.dateWrites(ArchivedCluster.START);
+        write(ALL);
+        archiving.step();
+        copy.pass(Duration.ofSeconds(10));
+        store.dateWrites(ArchivedCluster.START + 10_000);
+        deleteNamespace();
+        archiving.step();
+        String options = "--namespace shop --archive " + directory.resolve("archive") + " --to "
+                + Instant.ofEpochMilli(ArchivedCluster.START + 5_000);
+        assertThat(done(revert(options + " --dry-run")).errors())
+                .contains("reading the archive")
+                .doesNotContain("the cluster's history");
+        String last = Archiving.open(files).catalog().segments().getLast().name();
+        files.put(LocalKeyValueService.CLUSTER + "/" + last, new byte[1]);
+
+        assertThat(done(revert(options + " --yes")).errors())
+                .contains("used the cluster's history instead of the archive, because cannot use");
+        assertRestored();
+    }
+
+    @Test
+    void namesTheOtherWaysIfNoSourceHasThePoint() throws IOException {
+        write(ALL);
+        archiving.step();
+        Files.copy(copy.snapshot(), directory.resolve("nightly"));
+        deleteNamespace();
+        String archive = compactedWithArchive();
+
+        assertThat(refused(archive + " --to 9", ExitCode.ERROR))
+                .contains("after the newest restorable", "paxoskv archive status", "reaches back to revision 16");
+        assertThat(refused(UNDO + " --to 9 --snapshot " + directory.resolve("nightly"), ExitCode.ERROR))
+                .contains("too new", "omit --to", "reaches back to revision 16")
+                .doesNotContain("--only-deleted");
+        done(revert(archive + " --to 7"));
         assertRestored();
     }
 

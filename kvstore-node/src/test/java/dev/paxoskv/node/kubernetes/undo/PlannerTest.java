@@ -50,7 +50,7 @@ class PlannerTest extends PlannerTestBase {
         Manifest own = service("specs/a", "{}");
         deleted(Manifest.namespace("specs"), own, service("other/b", "{}"));
 
-        assertThat(stages(Target.namespace("/registry", "specs"))).containsExactly(stage(own), "namespaces/specs");
+        assertThat(stages(NamespaceOrCrd.namespace("/registry", "specs"))).containsExactly(stage(own), "namespaces/specs");
     }
 
     @Test
@@ -60,8 +60,8 @@ class PlannerTest extends PlannerTestBase {
         deleted(WEB);
 
         for (String prefix : List.of("/a.io/b", "a.io/b/")) {
-            Target target = Target.namespace(prefix, "shop");
-            assertThat(stages(Target.ofKey(target.key()))).containsExactly(stage(SECRET), stage(SHOP));
+            NamespaceOrCrd target = NamespaceOrCrd.namespace(prefix, "shop");
+            assertThat(stages(NamespaceOrCrd.ofKey(target.key()))).containsExactly(stage(SECRET), stage(SHOP));
         }
         assertRefused(NAMESPACE, "did not exist at revision 42", "--etcd-prefix");
     }
@@ -203,7 +203,7 @@ class PlannerTest extends PlannerTestBase {
         now.deletions.put(again.key(), ++revision);
 
         assertThat(stages(NAMESPACE)).containsExactly(stage(late));
-        assertThat(plan(NAMESPACE).targetStage()).isEqualTo(-1);
+        assertThat(plan(NAMESPACE).targetStage()).isNull();
     }
 
     @Test

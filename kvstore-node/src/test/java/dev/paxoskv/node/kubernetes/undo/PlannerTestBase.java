@@ -28,14 +28,14 @@ abstract class PlannerTestBase {
     static final Manifest SECRET = Manifest.of("Secret", "secrets/shop/s");
     static final Manifest DB = statefulSet("shop/db");
     static final Manifest DATA = claim("shop/data-db-0", "pv-1");
-    static final Target NAMESPACE = Target.namespace("/registry", "shop");
-    static final Target DEFINITION = Target.crd("/registry", "widgets.example.com");
+    static final NamespaceOrCrd NAMESPACE = NamespaceOrCrd.namespace("/registry", "shop");
+    static final NamespaceOrCrd DEFINITION = NamespaceOrCrd.crd("/registry", "widgets.example.com");
 
     final Store then = new Store();
     final Store now = new Store();
     long revision;
 
-    static final class Store implements State {
+    static final class Store implements KeyReader {
         final TreeMap<String, KeyValue> keys = new TreeMap<>();
         final Map<String, Long> deletions = new HashMap<>();
         final List<String> valuesRead = new ArrayList<>();
@@ -56,8 +56,8 @@ abstract class PlannerTestBase {
         }
 
         @Override
-        public long deletionOf(byte[] key) {
-            return deletions.getOrDefault(text(key), 0L);
+        public boolean isDeletedAfter(byte[] key, long revision) {
+            return deletions.getOrDefault(text(key), 0L) > revision;
         }
     }
 
@@ -84,12 +84,12 @@ abstract class PlannerTestBase {
         }
     }
 
-    UndoPlan plan(Target target) {
+    UndoPlan plan(NamespaceOrCrd target) {
         return Planner.plan(target, 42, then, now, TIME, _ -> {});
     }
 
     /** Returns a line for each stage, with a plus between the keys of a group. */
-    List<String> stages(Target target) {
+    List<String> stages(NamespaceOrCrd target) {
         return plan(target).stages().stream()
                 .map(stage -> stage.groups().stream()
                         .map(group -> group.stream()
@@ -103,15 +103,15 @@ abstract class PlannerTestBase {
         return List.of(objects).stream().map(Manifest::path).collect(Collectors.joining(" "));
     }
 
-    String losses(Target target) {
+    String losses(NamespaceOrCrd target) {
         return String.join("\n", plan(target).losses());
     }
 
-    String warnings(Target target) {
+    String warnings(NamespaceOrCrd target) {
         return plan(target).warnings().stream().map(each -> each.line(2)).collect(Collectors.joining("\n"));
     }
 
-    void assertRefused(Target target, String... parts) {
+    void assertRefused(NamespaceOrCrd target, String... parts) {
         assertThatThrownBy(() -> plan(target)).isInstanceOf(Refusal.class).hasMessageContainingAll(parts);
     }
 

@@ -19,7 +19,16 @@ public record TxnBody(List<Condition> compare, List<Step> success, List<Step> fa
             @Nullable Long createRevision,
             @Nullable Long modRevision,
             @AlsoNumber @Nullable String lease,
-            @JsonFormat(shape = BINARY) @Nullable Bytes value) {}
+            @JsonFormat(shape = BINARY) @Nullable Bytes value) {
+
+        public static Condition createRevisionIs(Bytes key, long revision) {
+            return new Condition(key, "=", null, revision, null, null, null);
+        }
+
+        public static Condition modRevisionIs(Bytes key, long revision) {
+            return new Condition(key, "=", null, null, revision, null, null);
+        }
+    }
 
     /** Has exactly one field. */
     public record Step(

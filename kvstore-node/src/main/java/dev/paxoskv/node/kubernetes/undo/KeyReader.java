@@ -6,7 +6,7 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of a store, now or at an older point. */
-public interface State {
+public interface KeyReader {
     /** Returns the keys in {@code [from, to)} in their order, with empty values unless those are wanted. */
     Iterator<KeyValue> range(byte[] from, byte[] to, boolean withValues);
 
@@ -15,8 +15,8 @@ public interface State {
         return found.hasNext() ? found.next() : null;
     }
 
-    /** Returns the revision that last deleted a missing key; 0 if that is unknown. */
-    default long deletionOf(byte[] key) {
-        return 0;
+    /** Whether a missing key is known to have been deleted after a revision. */
+    default boolean isDeletedAfter(byte[] key, long revision) {
+        return false;
     }
 }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cli.revert;
 
-import dev.paxoskv.node.archive.Backup;
 import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.archive.BackupInput;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -9,19 +8,20 @@ import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.HashCheckOption;
 import dev.paxoskv.node.cli.common.WorkDirectory;
-import dev.paxoskv.node.input.PointInTime;
-import dev.paxoskv.node.revert.Selection;
-import dev.paxoskv.node.statemachine.store.KeyRange;
-import dev.paxoskv.node.undo.BackupSource;
+import dev.paxoskv.node.revert.Difference;
 import dev.paxoskv.node.undo.ClusterKeys;
+import dev.paxoskv.node.undo.Goal;
+import dev.paxoskv.node.undo.Planning;
+import dev.paxoskv.node.undo.Sources;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Where {@code diff} and {@code revert} find an old state: in the cluster, an archive or a snapshot. */
 @SuppressWarnings("unused") // picocli sets the fields
-final class Past {
+final class SourceOptions {
     @Option(
             names = {"--archive", "--snapshot"},
             paramLabel = "LOCATION",
@@ -56,30 +56,28 @@ final class Past {
         return location != null || otherCluster != null;
     }
 
-    /** Returns the point that the user gave, or else that of a snapshot, unless one revision is selected. */
-    @Nullable PointInTime orOfSnapshot(@Nullable PointInTime given, Selection selection) {
-        if (given != null || selection.oneRevision() || location == null) {
-            return given;
-        }
-        if (location.snapshot().isEmpty()) {
+    /** Whether a snapshot was named, which has a point of its own. Fails for an archive, which has none. */
+    boolean suppliesPoint() {
+        if (location != null && location.snapshot().isEmpty()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "found no snapshot at " + location + ": check its name and your access. If that is an archive,"
                             + " also give a POINT or --undo");
         }
-        return Backup.END;
+        return location != null;
     }
 
-    BackupSource source(Console console) {
-        return new BackupSource(
-                isGiven(), otherCluster != null, work.path(), (client, keys, use) -> open(console, client, keys, use));
-    }
-
-    private void open(Console console, ClusterKeys client, KeyRange keys, BackupSource.Use use) {
-        if (location == null) {
+    /** Plans a goal. A backup is opened even if it is not needed, so that a wrong one is noticed before it matters. */
+    <P> P plan(Console console, ClusterKeys client, Goal<P> goal, Consumer<Difference> receiver) {
+        Planning planning = new Planning(client, console.err()::println, work.path(), receiver);
+        if (location == null && otherCluster != null) {
             throw new CommandFailure(ExitCode.USAGE, "--from-cluster needs --archive or --snapshot");
         }
-        new BackupInput(console, location, encryption.keys(), otherCluster == null ? client.clusterId() : otherCluster)
-                .use(keys, work, hashCheck, use::of);
+        if (location == null) {
+            return Sources.plan(goal, planning);
+        }
+        boolean isOwn = otherCluster == null;
+        return new BackupInput(console, location, encryption.keys(), isOwn ? client.clusterId() : otherCluster)
+                .use(goal.range(), work, hashCheck, backup -> Sources.plan(goal, planning, backup, isOwn));
     }
 }

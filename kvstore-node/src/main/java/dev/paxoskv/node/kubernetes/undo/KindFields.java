@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 
 /** What matters of an object because of its kind. */
-sealed interface Details {
-    Details NONE = new None();
+sealed interface KindFields {
+    KindFields NONE = new None();
 
-    record None() implements Details {}
+    record None() implements KindFields {}
 
     /** A pod with a controller, or an endpoint slice that follows from pods. */
-    record Recreated() implements Details {}
+    record Recreated() implements KindFields {}
 
     /** An endpoint slice that follows from Endpoints. */
-    record Mirror() implements Details {}
+    record Mirror() implements KindFields {}
 
-    record Service(boolean hasSelector, boolean hasLoadBalancer) implements Details {}
+    record Service(boolean hasSelector, boolean hasLoadBalancer) implements KindFields {}
 
     /** A node, with its taints that evict pods. */
-    record Node(List<Taint> evictions, Map<String, BigDecimal> allocatable) implements Details {}
+    record Node(List<Taint> evictions, Map<String, BigDecimal> allocatable) implements KindFields {}
 
     record Taint(String key, String value) {}
 
@@ -35,19 +35,19 @@ sealed interface Details {
     }
 
     /** The content of a volume snapshot. The UID is empty if it is not bound yet. */
-    record Content(String snapshotUid) implements Details {}
+    record Content(String snapshotUid) implements KindFields {}
 
     /** A claim. Its volume is empty if it was never bound. */
-    record Claim(String volume) implements Details {}
+    record Claim(String volume) implements KindFields {}
 
     /** A volume. The UID is empty if it is bound to no claim. Only a local volume has hosts. */
-    record Volume(String claimUid, String claim, String reclaimPolicy, List<String> hosts) implements Details {}
+    record Volume(String claimUid, String claim, String reclaimPolicy, List<String> hosts) implements KindFields {}
 
     /** A step in the rollout history of its owner: a ControllerRevision, or the ReplicaSet of a Deployment. */
-    record Revision(long number) implements Details {}
+    record Revision(long number) implements KindFields {}
 
     /** A CRD. */
-    record Definition(List<String> versions, boolean isNamespaced) implements Details {}
+    record Definition(List<String> versions, boolean isNamespaced) implements KindFields {}
 
     /**
      * A pod, or an object that creates pods.
@@ -62,7 +62,7 @@ sealed interface Details {
             List<String> claimPrefixes,
             long firstOrdinal,
             long replicas)
-            implements Details {
+            implements KindFields {
 
         boolean startsPods() {
             return replicas > 0 && !(run instanceof Run.Finished);
@@ -74,7 +74,7 @@ sealed interface Details {
         }
     }
 
-    static Details of(String resource, JsonNode object) {
+    static KindFields of(String resource, JsonNode object) {
         JsonNode spec = object.path("spec");
         return switch (resource) {
             case ObjectKey.PODS -> hasController(object) ? new Recreated() : workload(object, Run.ofPod(object));
@@ -146,7 +146,7 @@ sealed interface Details {
     private static Node node(JsonNode object) {
         return new Node(
                 Fields.all(object, "/spec/taints/[]")
-                        .filter(Details::evicts)
+                        .filter(KindFields::evicts)
                         .map(each -> new Taint(text(each, "/key"), text(each, "/value")))
                         .toList(),
                 Fields.quantities(object.at("/status/allocatable")));

@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which of the deleted objects return, and which of these will not work. */
-final class Verdicts {
+final class ObjectOutcomes {
     /** An object counts as restored only if it lasts this long after the plan. */
     private static final Duration LASTS = Duration.ofMinutes(2);
 
@@ -24,14 +25,14 @@ final class Verdicts {
     private static final Map<String, String> MUST_BE_READ =
             Map.of(ObjectKey.PODS, "controller", ObjectKey.SERVICES, "address", ObjectKey.RESOURCE_CLAIMS, "device");
 
-    private final Target target;
+    private final NamespaceOrCrd target;
     private final Inventory old;
     private final Inventory current;
     private final Dependencies dependencies;
-    private final State now;
+    private final KeyReader now;
     private final Hazards hazards;
     private final Needs needs;
-    private final long backSince;
+    private final @Nullable Long backSince;
     private final Instant horizon;
 
     private final Map<StoredObject, Outcome> outcomes = new HashMap<>();
@@ -43,14 +44,14 @@ final class Verdicts {
     /** The number of the newest revision of each workload. */
     private final Map<StoredObject, Long> newest = new HashMap<>();
 
-    /** @param backSince the revision at which the target has returned; 0 if it is missing */
-    Verdicts(
-            Target target,
+    /** @param backSince the revision at which the target has returned; null if it is missing */
+    ObjectOutcomes(
+            NamespaceOrCrd target,
             Inventory old,
             Inventory current,
             Dependencies dependencies,
-            State now,
-            long backSince,
+            KeyReader now,
+            @Nullable Long backSince,
             Instant time) {
         this.target = target;
         this.old = old;
@@ -58,7 +59,7 @@ final class Verdicts {
         this.dependencies = dependencies;
         this.now = now;
         Set<String> allocations = old.all().stream()
-                .filter(each -> !(each.details() instanceof Details.Recreated))
+                .filter(each -> !(each.kindFields() instanceof KindFields.Recreated))
                 .flatMap(each -> each.allocations().stream())
                 .map(Allocation::name)
                 .collect(Collectors.toSet());
@@ -67,7 +68,7 @@ final class Verdicts {
         this.backSince = backSince;
         this.horizon = time.plus(LASTS);
         for (StoredObject each : old.all()) {
-            if (each.details() instanceof Details.Revision(long number)) {
+            if (each.kindFields() instanceof KindFields.Revision(long number)) {
                 old.ownersOf(each).forEach(owner -> newest.merge(owner, number, Math::max));
             }
         }
@@ -75,11 +76,11 @@ final class Verdicts {
 
     /** Throws a {@link Refusal} if the target itself cannot return. */
     void decide(StoredObject root, List<StoredObject> deleted) {
-        if (backSince == 0 && !root.owners().isEmpty() && !hasLivingOwner(root)) {
+        if (backSince == null && !root.owners().isEmpty() && !hasLivingOwner(root)) {
             throw new Refusal("the garbage collector would delete " + target + " again, because its owner "
                     + root.owners().getFirst() + " is gone. Bring that back first");
         }
-        outcomes.put(root, backSince == 0 ? Outcome.RESTORE : Outcome.KEEP);
+        outcomes.put(root, backSince == null ? Outcome.RESTORE : Outcome.KEEP);
         List<StoredObject> others =
                 deleted.stream().filter(each -> !each.equals(root)).toList();
         others.forEach(each -> outcomes.put(each, onItsOwn(each)));
@@ -107,7 +108,7 @@ final class Verdicts {
         }
         losses.addAll(0, data);
         Map<Boolean, List<StoredObject>> isWorkload = returning.stream()
-                .collect(Collectors.partitioningBy(each -> each.details() instanceof Details.Workload));
+                .collect(Collectors.partitioningBy(each -> each.kindFields() instanceof KindFields.Workload));
         Stream.of(false, true)
                 .flatMap(which -> isWorkload.getOrDefault(which, List.of()).stream())
                 .filter(each -> !broken.contains(each))
@@ -118,7 +119,7 @@ final class Verdicts {
     }
 
     private Optional<String> defect(StoredObject object) {
-        if (object.details() instanceof Details.Workload workload
+        if (object.kindFields() instanceof KindFields.Workload workload
                 && workload.run() instanceof Run.Unfinished(Instant deadline)
                 && deadline.isBefore(horizon)) {
             return Optional.of("it is written back, but fails, because its activeDeadlineSeconds end at " + deadline);
@@ -173,13 +174,13 @@ final class Verdicts {
     }
 
     private boolean expires(StoredObject object) {
-        return object.details() instanceof Details.Workload workload
+        return object.kindFields() instanceof KindFields.Workload workload
                 && workload.run() instanceof Run.Finished(Instant expiry)
                 && expiry.isBefore(horizon);
     }
 
     private static Optional<String> unrepeatable(StoredObject object) {
-        return object.details() instanceof Details.Workload workload
+        return object.kindFields() instanceof KindFields.Workload workload
                         && workload.run() instanceof Run.Unrepeatable(String reason)
                 ? Optional.of(reason + ". Create this pod anew")
                 : Optional.empty();
@@ -187,22 +188,22 @@ final class Verdicts {
 
     /** Whether a controller creates an object anew, so that the plan does not write it. */
     boolean isRecreated(StoredObject object) {
-        if (object.details() instanceof Details.Mirror) {
+        if (object.kindFields() instanceof KindFields.Mirror) {
             // Before the target, its controller fails to create it, and no pod would remind the controller later.
             return dependencies.isLate(object);
         }
-        if (object.details() instanceof Details.Revision(long number)) {
+        if (object.kindFields() instanceof KindFields.Revision(long number)) {
             // After the target, the controller of a workload creates its current revision before the plan could.
             return old.ownersOf(object).stream()
                     .anyMatch(owner -> dependencies.isLate(owner)
-                            && owner.details() instanceof Details.Workload workload
+                            && owner.kindFields() instanceof KindFields.Workload workload
                             && !workload.isPaused()
                             && newest.getOrDefault(owner, 0L) == number);
         }
         ObjectKey key = object.key();
         StoredObject service = key.is("endpoints") ? old.get(key.sibling(ObjectKey.SERVICES, key.name())) : null;
-        return object.details() instanceof Details.Recreated
-                || (service != null && service.details() instanceof Details.Service details && details.hasSelector());
+        return object.kindFields() instanceof KindFields.Recreated
+                || (service != null && service.kindFields() instanceof KindFields.Service fields && fields.hasSelector());
     }
 
     private Optional<String> obstacle(StoredObject object) {
@@ -239,10 +240,10 @@ final class Verdicts {
         }
         // One such object would make each list of its resource fail.
         if (definition != null
-                && definition.details() instanceof Details.Definition details
+                && definition.kindFields() instanceof KindFields.Definition fields
                 && object.isReadable()
-                && (!details.versions().contains(object.version())
-                        || details.isNamespaced() == key.namespace().isEmpty())) {
+                && (!fields.versions().contains(object.version())
+                        || fields.isNamespaced() == key.namespace().isEmpty())) {
             return Optional.of("its CRD no longer has its version " + object.version() + ", or its scope");
         }
         return Optional.empty();
@@ -255,10 +256,10 @@ final class Verdicts {
 
     /** A second run must not undo what has happened since the first one. */
     private Optional<String> missedItsTurn(StoredObject object) {
-        if (backSince == 0) {
+        if (backSince == null) {
             return Optional.empty();
         }
-        if (now.deletionOf(target.registry().keyOf(object.key())) > backSince) {
+        if (now.isDeletedAfter(target.registry().keyOf(object.key()), backSince)) {
             return Optional.of("it was deleted again after " + target + " had returned");
         }
         return dependencies.isLate(object)

@@ -5,15 +5,15 @@ import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.List;
 
 /**
- * Where a replay ends: after a slot, or earlier after the command that creates a revision.
+ * Where a replay starts or ends: after a slot, or earlier after the command that creates a revision.
  *
  * @param revision {@link #ANY} to end at the slot
  */
-record Target(RestoreWindow window, long slot, long revision) {
+record ReplayPoint(RestoreWindow window, long slot, long revision) {
     static final long ANY = Long.MAX_VALUE;
 
-    static Target endOf(RestoreWindow window) {
-        return new Target(window, window.lastSlot(), ANY);
+    static ReplayPoint endOf(RestoreWindow window) {
+        return new ReplayPoint(window, window.lastSlot(), ANY);
     }
 
     /** The snapshots from which a replay can start, the newest first. At least one. */

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The namespace or CRD to bring back. While its key is missing, controllers cannot create objects in it. */
-public final class Target {
+/** The namespace or CRD to bring back, called the target of a plan. While its key is missing, controllers cannot create objects in it. */
+public final class NamespaceOrCrd {
     private static final String LABEL = "[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?";
     private static final Pattern NAMESPACE = Pattern.compile(LABEL);
     private static final Pattern CRD = Pattern.compile(LABEL + "(?:\\." + LABEL + "){2,126}");
@@ -29,35 +29,35 @@ public final class Target {
     private final Registry registry;
     private final ObjectKey object;
 
-    private Target(String etcdPrefix, String resource, String name) {
+    private NamespaceOrCrd(String etcdPrefix, String resource, String name) {
         registry = Registry.at(etcdPrefix);
         object = ObjectKey.clusterWide(resource, name);
     }
 
     /** Throws an {@link IllegalArgumentException} with the expected form if no namespace can have this name. */
-    public static Target namespace(String etcdPrefix, String name) {
+    public static NamespaceOrCrd namespace(String etcdPrefix, String name) {
         if (!NAMESPACE.matcher(name).matches()) {
             throw new IllegalArgumentException("expected up to 63 lower-case letters, digits and hyphens");
         }
-        return new Target(etcdPrefix, ObjectKey.NAMESPACES, name);
+        return new NamespaceOrCrd(etcdPrefix, ObjectKey.NAMESPACES, name);
     }
 
     /** The same for a CRD. */
-    public static Target crd(String etcdPrefix, String name) {
+    public static NamespaceOrCrd crd(String etcdPrefix, String name) {
         if (!CRD.matcher(name).matches()) {
             throw new IllegalArgumentException("expected PLURAL.GROUP, such as widgets.example.com");
         }
-        return new Target(etcdPrefix, ObjectKey.CRDS, name);
+        return new NamespaceOrCrd(etcdPrefix, ObjectKey.CRDS, name);
     }
 
     /** The inverse of {@link #key()}. */
-    public static Target ofKey(byte[] key) {
+    public static NamespaceOrCrd ofKey(byte[] key) {
         Matcher parts = KEY.matcher(new String(key, UTF_8));
         if (!parts.matches()) {
             throw new IllegalArgumentException("not the key of a namespace or a CRD");
         }
         String resource = parts.group(2).equals(ObjectKey.NAMESPACES) ? ObjectKey.NAMESPACES : ObjectKey.CRDS;
-        return new Target(parts.group(1), resource, parts.group(3));
+        return new NamespaceOrCrd(parts.group(1), resource, parts.group(3));
     }
 
     public byte[] key() {
