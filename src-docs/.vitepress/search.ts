@@ -32,7 +32,7 @@ export const search: DefaultTheme.Config['search'] = {
         boostDocument: (url: string): number => {
           if (url.includes('/troubleshooting.')) return 2;
           if (url.includes('/kubernetes-troubleshooting.')) return 1.5;
-          return /changelog|upgrade-from|rest-routes/.test(url) ? 0.6 : 1;
+          return /changelog|rest-routes/.test(url) ? 0.6 : 1;
         },
       },
     },
