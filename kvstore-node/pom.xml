@@ -161,6 +161,11 @@
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
     </dependency>
+    <!-- Certificates of local clusters, and the public key for a private one. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
     <!-- Encrypted snapshots and archives. -->
     <dependency>
       <groupId>com.exceptionfactory.jagged</groupId>

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalAuthorityTest {
     private static final String SERVER = "1.3.6.1.5.5.7.3.1";
     private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
+    private static final String SUBJECT_KEY_ID = "2.5.29.14";
+    private static final String AUTHORITY_KEY_ID = "2.5.29.35";
 
     @Test
     void issuesACertificateThatOnlyAClientCanUse(@TempDir Path files) throws Exception {
@@ -33,6 +35,9 @@ class LocalAuthorityTest {
         TlsContexts.trusting(trusted).checkClientTrusted(new X509Certificate[] {user}, "EC");
         assertThat(trusted.getFirst().getBasicConstraints()).isPositive();
         assertThat(user.getBasicConstraints()).isNegative();
+        for (X509Certificate each : List.of(user, trusted.getFirst())) {
+            assertThat(each.getNonCriticalExtensionOIDs()).contains(SUBJECT_KEY_ID, AUTHORITY_KEY_ID);
+        }
         assertThat(user.getExtendedKeyUsage()).containsExactly(CLIENT);
         assertThat(user.getSubjectX500Principal().getName()).isEqualTo("CN=zoë\\,O\\=admins");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.resolve("key"))))

@@ -2,6 +2,7 @@ package dev.paxoskv.node.service.auth;
 
 import dev.paxoskv.client.internal.tls.Pem;
 import dev.paxoskv.client.internal.tls.TlsException;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -11,19 +12,19 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.SecureRandom;
-import java.security.Signature;
-import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.interfaces.RSAPrivateCrtKey;
-import java.security.spec.ECFieldFp;
 import java.security.spec.ECGenParameterSpec;
-import java.security.spec.ECParameterSpec;
-import java.security.spec.ECPoint;
-import java.security.spec.ECPublicKeySpec;
+import java.security.spec.InvalidKeySpecException;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.RSAPublicKeySpec;
-import javax.crypto.KeyAgreement;
+import java.security.spec.X509EncodedKeySpec;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.SECNamedCurves;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
+import org.bouncycastle.crypto.params.Ed448PrivateKeyParameters;
 
 /** Completes a private key with its public key, for which Java has no method. The caller checks that the two fit. */
 final class KeyPairs {
@@ -51,48 +52,32 @@ final class KeyPairs {
         throw new InvalidKeyException("it lacks the public exponent");
     }
 
-    /** A key agreement with the generator gives x of the public point, and a signature tells which of two y is right. */
     private static KeyPair onCurve(String name, Path file) throws TlsException, GeneralSecurityException {
         KeyPairGenerator pairs = KeyPairGenerator.getInstance("EC");
         pairs.initialize(new ECGenParameterSpec(name));
-        ECPublicKey any = (ECPublicKey) pairs.generateKeyPair().getPublic();
-        ECParameterSpec curve = any.getParams();
-        PrivateKey key = Pem.key(file, any);
-
-        KeyAgreement product = KeyAgreement.getInstance("ECDH");
-        product.init(key);
-        product.doPhase(at(curve.getGenerator(), curve), true);
-        BigInteger x = new BigInteger(1, product.generateSecret());
-        BigInteger prime = ((ECFieldFp) curve.getCurve().getField()).getP();
-        BigInteger square = x.pow(3)
-                .add(curve.getCurve().getA().multiply(x))
-                .add(curve.getCurve().getB());
-        BigInteger y = square.modPow(prime.add(BigInteger.ONE).shiftRight(2), prime); // these primes are 3 modulo 4
-
-        PublicKey first = at(new ECPoint(x, y), curve);
-        Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(key);
-        byte[] signed = signature.sign();
-        signature.initVerify(first);
-        return new KeyPair(signature.verify(signed) ? first : at(new ECPoint(x, prime.subtract(y)), curve), key);
+        ECPrivateKey key = (ECPrivateKey) Pem.key(file, pairs.generateKeyPair().getPublic());
+        return with(key, SECNamedCurves.getByName(name).getG().multiply(key.getS()).getEncoded(false));
     }
 
-    private static PublicKey at(ECPoint point, ECParameterSpec curve) throws GeneralSecurityException {
-        return KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(point, curve));
-    }
-
-    /** Such a private key consists of the random bytes from which its pair was generated (RFC 8032). */
     private static KeyPair edwards(Path file) throws TlsException, GeneralSecurityException {
-        KeyPairGenerator pairs = KeyPairGenerator.getInstance("EdDSA");
-        EdECPrivateKey key =
-                (EdECPrivateKey) Pem.key(file, pairs.generateKeyPair().getPublic());
+        PublicKey any = KeyPairGenerator.getInstance("EdDSA").generateKeyPair().getPublic();
+        EdECPrivateKey key = (EdECPrivateKey) Pem.key(file, any);
         byte[] seed = key.getBytes().orElseThrow();
-        pairs.initialize(key.getParams(), new SecureRandom() {
-            @Override
-            public void nextBytes(byte[] bytes) {
-                System.arraycopy(seed, 0, bytes, 0, bytes.length);
-            }
-        });
-        return new KeyPair(pairs.generateKeyPair().getPublic(), key);
+        return with(
+                key,
+                seed.length == Ed25519PrivateKeyParameters.KEY_SIZE
+                        ? new Ed25519PrivateKeyParameters(seed).generatePublicKey().getEncoded()
+                        : new Ed448PrivateKeyParameters(seed).generatePublicKey().getEncoded());
+    }
+
+    private static KeyPair with(PrivateKey key, byte[] point) throws GeneralSecurityException {
+        var info = new SubjectPublicKeyInfo(
+                PrivateKeyInfo.getInstance(key.getEncoded()).getPrivateKeyAlgorithm(), point);
+        try {
+            var encoded = new X509EncodedKeySpec(info.getEncoded());
+            return new KeyPair(KeyFactory.getInstance(key.getAlgorithm()).generatePublic(encoded), key);
+        } catch (IOException | InvalidKeySpecException other) {
+            throw new InvalidKeyException("it is on another curve", other);
+        }
     }
 }

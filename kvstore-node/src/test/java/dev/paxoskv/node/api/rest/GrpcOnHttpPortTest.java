@@ -30,6 +30,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.netty.handler.ssl.util.BouncyCastleUtil;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Inject;
@@ -168,6 +169,11 @@ class GrpcOnHttpPortTest extends HttpTestBase {
     void quarkusDoesNotReplaceTheContextsOfGrpc() {
         assertThat(Context.class.getResource("/io/grpc/override/ContextStorageOverride.class"))
                 .isNull();
+    }
+
+    @Test
+    void nettyFindsNoProviderOfBouncyCastle() {
+        assertThat(BouncyCastleUtil.isBcProvAvailable()).isFalse();
     }
 
     @Test

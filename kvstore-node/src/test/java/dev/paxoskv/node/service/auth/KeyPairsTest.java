@@ -18,7 +18,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 class KeyPairsTest {
     @ParameterizedTest
-    @CsvSource({"RS256,RSA,2048,1", "ES256,EC,256,16", "ES384,EC,384,1", "ES512,EC,521,1", "EdDSA,EdDSA,255,1"})
+    @CsvSource({
+        "RS256,RSA,2048,1",
+        "ES256,EC,256,16",
+        "ES384,EC,384,1",
+        "ES512,EC,521,1",
+        "EdDSA,EdDSA,255,1",
+        "EdDSA,EdDSA,448,1"
+    })
     void findsThePublicKey(String algorithm, String type, int bits, int keys, @TempDir Path directory)
             throws GeneralSecurityException, IOException {
         KeyPairGenerator pairs = KeyPairGenerator.getInstance(type);
