@@ -5904,7 +5904,7 @@ components:
         | 409 | `invalid_transfer_target` | no | The new leader is not a voter, or is not reachable. |
         | 409 | `is_leader` | no | The member is still the leader, so the leadership must be transferred first. |
         | 409 | `node_mismatch` | no | The node at this address is another member, or belongs to another cluster. |
-        | 409 | `feature_level` | no | The change needs a feature level that not all members are known to support. |
+        | 409 | `feature_level` | no | The cluster has not reached the feature level for this change. Retry. |
         | 409 | `bootstrap_rejected` | no | The node is not in managed mode, knows a cluster already, or has another member id. |
         | 409 | `time_unknown` | no | The node cannot map this time to a revision, because it lies between two writes of the same second, because a clock jumped around that time, or because no revision has a time yet. A revision works instead. |
         | 410 | `compacted` | no | The revision or time is older than the history. A list or a watch must start again. |
@@ -5924,8 +5924,7 @@ components:
         | 503 | `wrong_cluster` | yes | The header `X-KV-Cluster-Id` names another cluster than that of this node. Only another node can serve the request. |
         | 503 | `no_leader` | yes | This node has no leader. |
         | 503 | `not_serving` | yes | This node cannot serve now, or the cluster follows an etcd or is fenced. |
-        | 503 | `leases_unavailable`, `quotas_unavailable`, `auth_unavailable` | no | A member runs a release without this feature, and needs an upgrade. |
-        | 503 | `classes_unavailable`, `large_requests_unavailable`, `sessions_unavailable` | no | The first class, large write or client session needs all members to be running and upgraded. |
+        | 503 | `leases_unavailable`, `quotas_unavailable`, `auth_unavailable`, `classes_unavailable`, `large_requests_unavailable`, `sessions_unavailable` | no | The cluster has not reached the feature level for this write. Finish the upgrade of all members, and retry. |
         | 504 | `unknown_outcome` | unsafe | The write may have taken effect, or may still do so. |
         | 504 | `timed_out` | yes | A read took too long. |
         | 507 | `no_space` | no | The cluster has no space for more data. |

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.archive;
 
-import dev.paxoskv.node.paxos.model.Stamp;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotFile;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
@@ -37,10 +37,9 @@ record SnapshotCopier(ArchiveFiles files, ArchiveSource source, Clock clock) {
             throw new IOException(
                     "the snapshot is from cluster " + header.genesis().cluster() + ", not " + files.cluster());
         }
-        if (header.featureLevel() < Stamp.LEVEL) {
-            throw new IOException(
-                    "the cluster has feature level " + header.featureLevel() + ", but an archive needs level "
-                            + Stamp.LEVEL + " for the times of writes; complete the upgrade of all members");
+        if (!FeatureLevel.STAMPS.isIn(header.featureLevel())) { // the writes after it could lack their times
+            throw new IOException("the cluster is still at feature level " + header.featureLevel()
+                    + ", which has no times of writes: finish the upgrade of all members, and retry");
         }
     }
 

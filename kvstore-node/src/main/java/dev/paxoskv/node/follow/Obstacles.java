@@ -2,14 +2,12 @@ package dev.paxoskv.node.follow;
 
 import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.FollowReport;
 import dev.paxoskv.etcd.FollowStatus;
 import dev.paxoskv.etcd.MaintenanceGrpc;
-import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.input.Times;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,10 +57,6 @@ public record Obstacles(Source source, Target target, RestClient client) {
     List<String> risks() {
         List<String> found = new ArrayList<>(warnings(target.usableStatus()));
         StatusReport cluster = client.send(ClusterCalls.STATUS, StatusReport.class);
-        if (client.send(ClusterCalls.NODE_STATUS, AdminWire.Status.class).featureLevel()
-                < FeatureLevel.MIGRATION.number()) {
-            found.add("the cut-over raises the feature level to 16, which all members must support");
-        }
         if (cluster.voters() == 1) {
             found.add("the cluster has a single voter, so it survives no failure. Add members first");
         }

@@ -4,7 +4,7 @@ import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.model.MemberInfo;
-import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.util.ArrayList;
@@ -153,24 +153,11 @@ public final class Switchover {
         }
     }
 
+    /** A leader that has not raised the level by itself can demote only while all members answer. */
     private void requireLevel() {
-        if (cluster.node().featureLevel() >= Member.DEMOTION_LEVEL) {
-            return;
+        if (!FeatureLevel.FOLLOW.isIn(cluster.node().featureLevel())) {
+            requireNone(member -> !isFit(member), "the upgrade is not finished, and these members are not healthy");
         }
-        if (!cluster.node().memberId().equals(cluster.leader())) {
-            throw new OperationFailure(
-                    Kind.UNAVAILABLE,
-                    "cannot ask the leader whether all members are upgraded; retry with its address in --endpoints");
-        }
-        requireNone(
-                member -> !supportsDemotion(member),
-                "the first demotion needs feature level " + Member.DEMOTION_LEVEL
-                        + ", but these members are down or not upgraded");
-    }
-
-    private static boolean supportsDemotion(MemberInfo member) {
-        MemberInfo.Progress progress = member.progress();
-        return progress != null && progress.connected() && progress.protocolVersion() >= Member.DEMOTION_LEVEL;
     }
 
     private MemberInfo successor() {

@@ -88,12 +88,10 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     }
 
     /** Begins with a state from another system, whose revision is not known yet. */
-    StateSink beginImport(boolean hasLargeValues) {
+    StateSink beginImport() {
         addedRevisions = bump.addedTo(0);
-        if (follows) {
-            return StateRestorer.following(begin(DEFAULT_ALPHA, 1, FeatureLevel.MIGRATION.number()));
-        }
-        return begin(DEFAULT_ALPHA, 1, hasLargeValues ? Limits.LARGE_REQUESTS_LEVEL : Envelope.AUTOMATIC_LEVEL);
+        StateSink state = begin(DEFAULT_ALPHA, 1, FeatureLevel.newest().number());
+        return follows ? StateRestorer.following(state) : state;
     }
 
     private StateSink begin(int alpha, long epoch, int featureLevel) {

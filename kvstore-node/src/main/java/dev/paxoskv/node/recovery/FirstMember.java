@@ -1,5 +1,6 @@
 package dev.paxoskv.node.recovery;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -60,7 +61,7 @@ public record FirstMember(
                 epoch,
                 Stream.concat(Stream.of(as(id)), invited.stream()).toList(),
                 List.of(),
-                invited.isEmpty() ? featureLevel : Math.max(featureLevel, Member.RESERVATIONS_LEVEL));
+                invited.isEmpty() ? featureLevel : Math.max(featureLevel, FeatureLevel.RESERVATIONS.number()));
     }
 
     /** Uses the name and addresses of a member of the current cluster. */

@@ -45,8 +45,7 @@ final class Replacement {
             EtcdSnapshot snapshot)
             throws IOException {
         return buildWith(held, engine, founder, cluster, bump, follows, (Content<IOException>) foundation -> {
-            EtcdSummary read =
-                    snapshot.readInto(foundation.beginImport(snapshot.hasLargeValues()), Limits.DEFAULT, FIRST_SLOT);
+            EtcdSummary read = snapshot.readInto(foundation.beginImport(), Limits.DEFAULT, FIRST_SLOT);
             return foundation.complete(read, FIRST_SLOT);
         });
     }

@@ -29,7 +29,7 @@ import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.command.FeatureGate;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
@@ -132,19 +132,18 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         return write(request, true);
     }
 
-    private CompletableFuture<Reply> write(Operation request, boolean clientRetries) {
+    private CompletableFuture<Reply> write(Operation operation, boolean clientRetries) {
         Configuration latest = threads.coreView().protocol().latest();
         int level = latest.featureLevel();
-        Operation operation = OperationValidator.atLevel(request, level);
         ErrorCode error = OperationValidator.check(operation, options.limits());
         if (error != null && !agreed(latest).equals(RequestSize.DEFAULT)) {
             error = OperationValidator.check(operation, options.limits().with(agreed(latest)));
-            if (error == null && level < Limits.LARGE_REQUESTS_LEVEL) {
-                error = ErrorCode.LARGE_REQUESTS_UNAVAILABLE;
+            if (error == null) {
+                error = FeatureGate.checkLarge(level);
             }
         }
         if (error == null) {
-            error = OperationValidator.checkLevel(operation, level);
+            error = FeatureGate.check(operation, level);
         }
         if (error != null) {
             return failed(error);

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.runtime;
 
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.Publication;
 import dev.paxoskv.node.paxos.model.Change;
@@ -21,7 +22,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for the changes of a member's {@link Publication} after a start, until the cluster has made them.
+ * Asks for the changes of a member's {@link Publication} after a start, until the cluster has made them. It also asks for the
+ * newest feature level, because not every release raises it by itself when it leads.
  *
  * <p>An administrator may have listed other client addresses than the node's own, such as those of a proxy. So a node
  * without advertised URLs publishes its addresses only when they differ from those of its last start, which a file keeps.
@@ -31,12 +33,12 @@ final class Publisher implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration PAUSE_FOR_UPGRADE = Duration.ofSeconds(2);
     private static final int QUICK_RAISES = 100;
+    private static final int NEWEST_LEVEL = FeatureLevel.newest().number();
 
     private final ClusterAdmin cluster;
     private final Publication own;
     private final Path file;
     private final boolean replacesListed;
-    private final int level;
     private final CountDownLatch closed = new CountDownLatch(1);
     private int raises;
 
@@ -44,10 +46,8 @@ final class Publisher implements AutoCloseable {
      * Compares the addresses with those of the last start.
      *
      * @param advertises whether the settings say what the cluster must list
-     * @param level the feature level to ask for now, because it cannot rise later while a member is down
      */
-    Publisher(ClusterAdmin cluster, Publication own, boolean advertises, int level, Path directory) {
-        this.level = level;
+    Publisher(ClusterAdmin cluster, Publication own, boolean advertises, Path directory) {
         this.cluster = cluster;
         this.own = own;
         this.file = directory.resolve("client-addresses");
@@ -55,14 +55,13 @@ final class Publisher implements AutoCloseable {
         this.replacesListed = advertises || !(last.isEmpty() || last.equals(addresses()));
     }
 
-    /** Creates the publisher of a node. The URL that follows from its address needs no higher feature level. */
+    /** Creates the publisher of a node. It does not list the URL that follows from its address. */
     static Publisher of(ClusterAdmin cluster, NodeConfig config, String scheme) {
         ListedPeer line = config.formation().own();
         List<String> urls = config.clientUrls();
         boolean follows = urls.equals(List.of(scheme + "://" + line.grpc()));
         Publication own = new Publication(config.name(), line.http(), line.grpc(), follows ? List.of() : urls);
-        int level = config.preparesReservations() ? Member.RESERVATIONS_LEVEL : 0;
-        return new Publisher(cluster, own, !urls.isEmpty(), level, config.dataDirectory());
+        return new Publisher(cluster, own, !urls.isEmpty(), config.dataDirectory());
     }
 
     /**
@@ -99,11 +98,11 @@ final class Publisher implements AutoCloseable {
         if (!current || listed == null || !listed.isStarted()) {
             return PAUSE;
         }
-        boolean isLow = view.featureLevel() < level;
-        if (isLow && change(view, new Change.RaiseFeatures(level)) instanceof ChangeOutcome.Done) {
+        boolean isLow = view.featureLevel() < NEWEST_LEVEL;
+        if (isLow && change(view, new Change.RaiseFeatures(NEWEST_LEVEL)) instanceof ChangeOutcome.Done) {
             return PAUSE;
         }
-        Optional<Change> next = (replacesListed ? own : Publication.of(listed)).next(listed, view.featureLevel());
+        Optional<Change> next = (replacesListed ? own : Publication.of(listed)).next(listed);
         if (next.isEmpty()) {
             return isLow ? pauseForLevel() : null;
         }

@@ -25,24 +25,11 @@ public final class ClientSessions {
         this.access = access;
     }
 
-    /** Opens a session with a new lease. The first one raises the feature level. */
+    /** Opens a session with a new lease. */
     public CompletableFuture<Leases.Granted> open(RequestContext request, long ttl) {
         long id = new SecureRandom().nextLong(1, Long.MAX_VALUE);
-        return access.state(request, Consistency.LINEARIZABLE)
-                .thenAccept(ClientSessions::requirePossible)
-                .thenComposeAsync(_ -> access.awaitLive(request), request.thread())
-                .thenComposeAsync(
-                        _ -> access.write(request, new OpenClientSession(new GrantLease(id, ttl)), LeaseReply.class),
-                        request.thread())
+        return access.write(request, new OpenClientSession(new GrantLease(id, ttl)), LeaseReply.class)
                 .thenApply(reply -> new Leases.Granted(id, reply.ttls().getFirst(), reply.revision()));
-    }
-
-    /** A request that cannot succeed must not raise the level, which ends the way back to an older version. */
-    private static void requirePossible(ReadView view) {
-        view.authorization().requireLogin();
-        if (view.fence() != 0) {
-            throw new StoreException(ErrorCode.FENCED, view.revision());
-        }
     }
 
     /** Like {@link Access#write}, but in the session of the request if it names one. */

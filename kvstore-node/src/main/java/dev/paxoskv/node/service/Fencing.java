@@ -1,10 +1,7 @@
 package dev.paxoskv.node.service;
 
-import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.NodeStatus;
-import dev.paxoskv.node.service.members.MemberChanges;
-import dev.paxoskv.node.service.members.Membership;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.SetFence;
@@ -18,36 +15,24 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Fencing {
     private final Access access;
-    private final Membership cluster;
 
-    Fencing(Access access, Membership cluster) {
+    Fencing(Access access) {
         this.access = access;
-        this.cluster = cluster;
     }
 
-    /** Sets the fence. The first one raises the feature level. */
+    /** Sets the fence. */
     public CompletableFuture<?> set(RequestContext request, long id) {
         SetFence change = new SetFence(id, true);
         return access.administerCluster(request, OperationText.of(change))
-                .thenRun(() -> requirePossible(id))
-                .thenCompose(_ -> new MemberChanges(cluster, System.nanoTime() + Levels.RETRY_NANOS)
-                        .requireLevel(FeatureLevel.MIGRATION.number()))
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        failure.getCause() instanceof MemberChanges.Rejection
-                                ? new DeniedException(ErrorCode.FENCE_UNAVAILABLE)
-                                : failure))
+                .thenRun(() -> requireInvented(id))
                 .thenCompose(_ -> access.write(request, change, FenceReply.class));
     }
 
-    /** A request that cannot succeed must not raise the level, which ends the way back to an older version. */
-    private void requirePossible(long id) {
+    private void requireInvented(long id) {
         if (id == 0
                 || access.node().status().members().stream()
                         .anyMatch(member -> member.id().value() == id)) {
             throw new DeniedException(ErrorCode.INVALID_FENCE);
-        }
-        if (!access.follow().isLive()) {
-            throw new DeniedException(ErrorCode.FOLLOWING);
         }
     }
 

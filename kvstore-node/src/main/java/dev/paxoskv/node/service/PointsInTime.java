@@ -1,5 +1,6 @@
 package dev.paxoskv.node.service;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.replica.LogService;
@@ -108,8 +109,8 @@ public final class PointsInTime {
             case RevisionTimes.NoTimes() ->
                 throw new TimeException(
                         Kind.UNKNOWN,
-                        "no revision has a time yet: times start with the first write at feature level " + Stamp.LEVEL
-                                + "; give a revision");
+                        "no revision has a time yet: times start with the first write at feature level "
+                                + FeatureLevel.STAMPS.number() + "; give a revision");
             case RevisionTimes.Uncertain(long revision, long from, long to) ->
                 throw new TimeException(
                         Kind.UNKNOWN,

@@ -11,7 +11,6 @@ import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.service.audit.AuditLog;
 import dev.paxoskv.node.service.auth.Authenticator;
-import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.service.members.Membership;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.tls.NodeTls;
@@ -58,9 +57,7 @@ public final class Services implements AutoCloseable {
     /** Creates the services. They start threads only when they need them. */
     public Services(Backend backend, Turns turns, Authenticator authenticator, NodeTls tls, AuditLog audit) {
         Membership membership = new Membership(backend.cluster(), backend.node());
-        Levels levels = new Levels(
-                level -> new MemberChanges(membership, System.nanoTime() + Levels.RETRY_NANOS).requireLevel(level));
-        access = new Access(backend.store(), turns, levels, tls.protectsAdministration());
+        access = new Access(backend.store(), turns, Levels.of(membership), tls.protectsAdministration());
         logins = new Logins(backend.store(), authenticator, tls, audit);
         watching = new Watching(access, backend.watches());
         leases = new Leases(access, backend.leases());
@@ -72,8 +69,8 @@ public final class Services implements AutoCloseable {
         following = new Following(access);
         overview = new Overview(access, backend.cluster(), backend.watches());
         members = new Members(access, membership);
-        classes = new Classes(access, membership);
-        fencing = new Fencing(access, membership);
+        classes = new Classes(access);
+        fencing = new Fencing(access);
         pointsInTime = new PointsInTime(access, backend.log());
         reverts = new Reverts(access, pointsInTime);
         decoding = new Decoding(access);

@@ -77,7 +77,9 @@ sealed interface Admission {
                     ConnectReply.Reason.REASON_VERSION,
                     self.name() + " supports protocol versions " + Envelope.OLDEST_VERSION + " to "
                             + Envelope.PROTOCOL_VERSION + ", the caller " + hello.getVersionMin() + " to "
-                            + hello.getVersionMax() + ". Upgrade the older node, through the intermediate versions");
+                            + hello.getVersionMax() + ". Upgrade the older node. A rolling upgrade cannot skip"
+                            + " this many releases: go through release 0.5, or stop all members and start them with"
+                            + " the newer version");
         }
         return new Admitted(version);
     }

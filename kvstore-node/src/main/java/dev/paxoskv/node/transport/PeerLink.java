@@ -119,13 +119,8 @@ final class PeerLink implements OutboundStream.Owner {
     }
 
     void send(Message message) {
-        int spoken = version;
-        if (spoken == 0 || closing) {
+        if (version == 0 || closing) {
             listener.dropped(peer.member(), Drop.NOT_CONNECTED, 1);
-            return;
-        }
-        if (MessageVersions.since(message) > spoken) {
-            listener.dropped(peer.member(), Drop.TOO_NEW, 1);
             return;
         }
         long bytes = OutboundQueue.size(message);

@@ -43,8 +43,6 @@ public interface TransportListener {
         QUEUE_FULL,
         /** The message exceeds the maximum size of a frame. */
         TOO_LARGE,
-        /** The peer's version does not support this kind of message. */
-        TOO_NEW,
         /** The address book does not have the peer. */
         UNKNOWN_PEER
     }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.api;
 
 import dev.paxoskv.node.codec.LogPage;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -136,7 +137,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         heldAnswers = null;
         reads.clear();
         snapshots.clear();
-        machine.featureLevel(Limits.QUOTA_LEVEL);
+        machine.featureLevel(FeatureLevel.QUOTA.number());
         machine.apply(SESSION, 0, 0, new Operation.OpenSession(MEMBER.value(), 1));
         finish();
     }
@@ -146,7 +147,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         MemoryStateStore restored = new MemoryStateStore();
         new ImportedState().complete(StateRestorer.following(restored.sink()), Limits.DEFAULT, 0, 1, 0);
         machine = new StateMachine(restored, Limits.DEFAULT);
-        machine.featureLevel(Limits.FOLLOW_LEVEL);
+        machine.featureLevel(FeatureLevel.FOLLOW.number());
         machine.apply(SESSION, 0, 0, new Operation.OpenSession(MEMBER.value(), 1));
         finish();
     }

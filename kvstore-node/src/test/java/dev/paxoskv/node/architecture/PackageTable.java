@@ -54,6 +54,7 @@ final class PackageTable {
             entry(
                     "archive",
                     Set.of(
+                            "feature",
                             "apply",
                             "input",
                             "paxos.model",
@@ -71,7 +72,6 @@ final class PackageTable {
                     "follow",
                     Set.of(
                             "codec",
-                            "feature",
                             "storage",
                             "tls",
                             "snapshot",
@@ -87,7 +87,7 @@ final class PackageTable {
             // shared by the tools that call a cluster over REST
             entry("restclient", Set.of()),
             // a client of a cluster: changes its members
-            entry("membership", Set.of("restclient", "paxos.model")),
+            entry("membership", Set.of("restclient", "feature")),
             // a client of a cluster: feeds an archive or saves a snapshot. Of config, it uses only addresses
             entry(
                     "backup",
@@ -256,7 +256,7 @@ final class PackageTable {
                             "watch",
                             "replica",
                             "tls")),
-            entry("service.members", Set.of("paxos.model", "statemachine", "replica", "shell")),
+            entry("service.members", Set.of("feature", "paxos.model", "statemachine", "replica", "shell")),
             entry(
                     "config",
                     Set.of(
@@ -276,6 +276,7 @@ final class PackageTable {
             entry(
                     "runtime",
                     Set.of(
+                            "feature",
                             "shell",
                             "recovery",
                             "scope",

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.paxoskv.node.apply.EntryApplier;
 import dev.paxoskv.node.codec.LogPage;
 import dev.paxoskv.node.codec.OperationCodec;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Command;
@@ -133,7 +134,7 @@ public final class ArchivedCluster implements ArchiveSource {
     /** Whether an archive can have a snapshot of the current state. */
     public boolean hasStamps() {
         SortedMap<Long, Configuration> known = applier.configurations();
-        return (known.isEmpty() ? genesis.configuration() : known.lastEntry().getValue()).featureLevel() >= Stamp.LEVEL;
+        return (known.isEmpty() ? genesis.configuration() : known.lastEntry().getValue()).featureLevel() >= FeatureLevel.STAMPS.number();
     }
 
     public void dropLog() {

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.paxos.model.Stamp;
+import dev.paxoskv.node.feature.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -27,7 +27,7 @@ class PointsInTimeIT {
             Await.until(
                     "revisions get times",
                     TestCluster.PATIENCE,
-                    () -> leader.http().status().path("feature_level").asInt() >= Stamp.LEVEL);
+                    () -> leader.http().status().path("feature_level").asInt() >= FeatureLevel.STAMPS.number());
             Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             output(leader, "put", "app/color", "red");
             Instant between = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);

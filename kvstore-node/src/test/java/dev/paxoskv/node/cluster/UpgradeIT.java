@@ -67,7 +67,7 @@ class UpgradeIT {
     }
 
     private void upgradeFrom(PreviousBuild release, BiConsumer<Path, Member> afterwards) throws Exception {
-        upgradeFrom(release, Envelope.AUTOMATIC_LEVEL, afterwards);
+        upgradeFrom(release, Envelope.PROTOCOL_VERSION, afterwards);
     }
 
     /**

@@ -30,14 +30,6 @@ class FeatureLevelTableTest {
         }
     }
 
-    @Test
-    void saysWhichLevelsStartAutomatically() throws IOException {
-        assertThat(Files.readString(PAGE))
-                .contains("automatically, up to " + Envelope.AUTOMATIC_LEVEL)
-                .contains("Levels " + (Envelope.AUTOMATIC_LEVEL + 1) + " to " + Envelope.PROTOCOL_VERSION
-                        + " start only");
-    }
-
     private static String subject(FeatureLevel level) {
         return switch (level) {
             case BASE -> "transactions";

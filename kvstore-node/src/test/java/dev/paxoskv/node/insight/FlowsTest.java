@@ -3,6 +3,7 @@ package dev.paxoskv.node.insight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.RequestClasses;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -34,7 +35,7 @@ class FlowsTest {
     @Test
     void aUserSeesOnlyItselfAndItsClasses() {
         StateMachine machine = new StateMachine(new MemoryStateStore(), Limits.DEFAULT);
-        machine.featureLevel(Limits.AUTH_LEVEL);
+        machine.featureLevel(FeatureLevel.AUTH.number());
         machine.apply(1, 0, 0, new Operation.OpenSession(1, 1));
         machine.apply(1, 0, 0, new Operation.AddUser("alice", new byte[0]));
         machine.apply(1, 1, 0, new Operation.AddRole("dev"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A word describes a member, and the first one leads. E and W are voters in the east and the west, e and w learners, n and s
  * learners in the north and the south, and X has no zone.
- * After it, - means down, f full, o an old version, and + preferred.
+ * After it, - means down, f full, and + preferred.
  */
 class SwitchoverTest {
     private static final Map<Character, String> ZONES = Map.of('e', "east", 'w', "west", 'n', "north", 's', "south");
@@ -44,7 +44,7 @@ class SwitchoverTest {
         boolean runs = !word.contains("-");
         return """
             {"member_id": "%d", "name": "n%d", "role": "%s", "http_address": "localhost:1",
-             "progress": {"connected": %b, "protocol_version": %d},
+             "progress": {"connected": %b},
              "placement": {"zone": "%s", "host": "", "leader_priority": %d},
              "status": {"ready": %b, "space": {"state": "%s"}}}
             """.formatted(
@@ -52,7 +52,6 @@ class SwitchoverTest {
                         number,
                         Character.isUpperCase(word.charAt(0)) ? "voter" : "learner",
                         runs,
-                        word.contains("o") ? 14 : 15,
                         ZONES.getOrDefault(Character.toLowerCase(word.charAt(0)), ""),
                         word.contains("+") ? 5 : 0,
                         runs,
@@ -92,7 +91,7 @@ class SwitchoverTest {
             E E E w w      | 15 | 4 | give --force
             E E E w w- wf  | 15 | 4 | repair or remove them: n5, n6
             E E E W- W- w  | 15 | 4 | would be no quorum
-            E Eo E- w w w  | 11 | 4 | down or not upgraded: n2, n3
+            E E E- w w w   | 11 | 4 | are not healthy: n3
             """)
     void refusesBeforeTheFirstChange(String members, int level, int exitCode, String reason) {
         cluster(members, level, 5);

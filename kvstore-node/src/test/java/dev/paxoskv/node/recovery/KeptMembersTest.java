@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.codec.StandingCodec;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.formation.Invitation;
 import dev.paxoskv.node.paxos.formation.JournalMark;
 import dev.paxoskv.node.paxos.model.Change;
@@ -46,7 +47,7 @@ class KeptMembersTest {
                 .contains("b.invalid:1, c.invalid:1, d.invalid:1", "one at a time", "could still serve the old data");
         Survivor founder = inspect(directory);
         assertThat(founder.configuration().voters()).containsExactly(founder.member());
-        assertThat(founder.configuration().featureLevel()).isEqualTo(Member.RESERVATIONS_LEVEL);
+        assertThat(founder.configuration().featureLevel()).isEqualTo(FeatureLevel.RESERVATIONS.number());
         assertThat(founder.configuration().members())
                 .filteredOn(Member::awaitsPromotion)
                 .extracting(Member::peerAddress)

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.feature.FeatureLevel;
-import dev.paxoskv.node.paxos.model.Change;
-import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.space.SpaceLimits;
 import dev.paxoskv.node.replica.space.SpaceStatus.State;
@@ -72,9 +70,7 @@ class FullMemoryTest {
         try (LocalReplicas cluster = new LocalReplicas(directory, 1, options())) {
             cluster.limits = new SpaceLimits(Long.MAX_VALUE, 0, Long.MAX_VALUE, 1000);
             Replica node = cluster.start(0);
-            Change raise = new Change.RaiseFeatures(FeatureLevel.CLIENT_SESSIONS.number());
-            await(() -> node.status().isReady()
-                    && node.change(node.view().epoch(), raise).join() instanceof ChangeOutcome.Done);
+            await(() -> node.status().isReady() && FeatureLevel.CLIENT_SESSIONS.isIn(node.view().featureLevel()));
             forLeases(node, 1, id -> new OpenClientSession(new GrantLease(id, 600)));
             LongFunction<Reply> put = sequence -> node.write(new SessionWrite(
                             new RequestId(1, sequence, 0), 0, null, Operation.Put.of(new byte[] {1}, new byte[2000])))

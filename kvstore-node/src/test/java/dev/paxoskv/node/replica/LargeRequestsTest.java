@@ -3,10 +3,9 @@ package dev.paxoskv.node.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cluster.Await;
-import dev.paxoskv.node.paxos.model.Change;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -32,18 +31,19 @@ class LargeRequestsTest {
     Path directory;
 
     @Test
-    void needsAllMembersToWriteAndNoneToRead() {
+    void needsTheSettingOfAllMembersToWriteAndOfNoneToRead() {
         byte[] value = new byte[RequestSize.MOST.bytes() - KEY.length];
         new Random(1).nextBytes(value);
         Put large = Put.of(KEY, value);
         try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(RequestSize.MOST))) {
             Replica first = cluster.start(0);
             cluster.start(1);
-            assertRejected(first, large, ErrorCode.LARGE_REQUESTS_UNAVAILABLE);
+            while (!FeatureLevel.LARGE_REQUESTS.isIn(first.view().featureLevel())) {
+                Await.nextCheck();
+            }
 
             Replica last = cluster.start(2, options(RequestSize.DEFAULT));
-            while (first.write(large).join() instanceof Reply.Failure failure
-                    && failure.code() == ErrorCode.LARGE_REQUESTS_UNAVAILABLE) {
+            while (!(first.write(large).join() instanceof Reply.Failure)) {
                 Await.nextCheck();
             }
             assertRejected(first, large, ErrorCode.VALUE_TOO_LARGE);
@@ -52,11 +52,8 @@ class LargeRequestsTest {
             cluster.stop(last);
             last = cluster.start(2);
             while (first.write(large).join() instanceof Reply.Failure) {
-                first.change(first.view().epoch(), new Change.RaiseFeatures(Limits.LARGE_REQUESTS_LEVEL))
-                        .join();
                 Await.nextCheck();
             }
-            assertThat(first.view().featureLevel()).isEqualTo(Limits.LARGE_REQUESTS_LEVEL);
 
             cluster.stop(last);
             value[0]++;

@@ -198,7 +198,7 @@ class MembershipTest {
         }
     }
 
-    private static void done(Replica by, Change change) {
+    static void done(Replica by, Change change) {
         retry(() -> by.change(view(by).epoch(), change));
     }
 
@@ -231,7 +231,7 @@ class MembershipTest {
         node.write(Operation.Put.of(key.getBytes(UTF_8), value.getBytes(UTF_8))).join();
     }
 
-    private static ReplicaOptions options() {
+    static ReplicaOptions options() {
         ReplicaOptions defaults = ReplicaOptions.defaults();
         return new ReplicaOptions(
                 defaults.tuning(),

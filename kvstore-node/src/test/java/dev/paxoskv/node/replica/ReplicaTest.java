@@ -52,17 +52,13 @@ class ReplicaTest {
         }
     }
 
-    /** The feature level stays at its base, because the version of the third member is unknown. */
+    /** Without a quorum, the feature level stays at its base. */
     @Test
-    void aClientWithACertificateWritesBelowTheFeatureLevelOfUsers() {
+    void proposesNoOperationThatTheFeatureLevelLacks() {
         try (LocalReplicas cluster = new LocalReplicas(directory, 3, options(PATIENT))) {
-            Replica node = cluster.start(0);
-            cluster.start(1);
-            Principal root = Principal.ofCertificate("root");
             Operation put = Operation.Put.of(bytes("key"), bytes("value"));
-            assertThat(node.write(new Operation.OnBehalf(root, put)).join()).isInstanceOf(Reply.PutReply.class);
-            assertThat(node.write(new Operation.OnBehalf(root, new Operation.AddRole("app")))
-                            .join())
+            Operation asRoot = new Operation.OnBehalf(Principal.ofCertificate("root"), put);
+            assertThat(cluster.start(0).write(asRoot).join())
                     .isInstanceOfSatisfying(
                             Reply.Failure.class,
                             failure -> assertThat(failure.code()).isEqualTo(ErrorCode.AUTH_UNAVAILABLE));

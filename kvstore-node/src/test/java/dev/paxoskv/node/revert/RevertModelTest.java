@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -47,7 +48,7 @@ class RevertModelTest {
 
         Cluster(long seed) {
             random = new Random(seed);
-            machine.featureLevel(Limits.QUOTA_LEVEL);
+            machine.featureLevel(FeatureLevel.QUOTA.number());
             machine.apply(1, 0, 0, new Operation.OpenSession(1, 1));
         }
 

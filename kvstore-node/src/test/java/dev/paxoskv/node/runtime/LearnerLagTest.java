@@ -2,6 +2,7 @@ package dev.paxoskv.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.ClusterView.Progress;
@@ -23,7 +24,7 @@ class LearnerLagTest {
     }
 
     private static Map<MemberId, Progress> progress(long learned, boolean heard) {
-        return Map.of(LEARNER.id(), new Progress(learned, learned, heard, Member.DEMOTION_LEVEL, heard));
+        return Map.of(LEARNER.id(), new Progress(learned, learned, heard, FeatureLevel.FOLLOW.number(), heard));
     }
 
     private double lagAt(long second, long committed, long learned, boolean heard) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.paxoskv.node.codec.OperationCodec;
 import dev.paxoskv.node.config.ConfigException;
 import dev.paxoskv.node.config.NodeConfig;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -99,7 +100,7 @@ class LoginCheckTest {
         runAndKill(PUT);
         try (NodeStorage storage = engine().open(directory, StorageOptions.defaults())) {
             StateMachine machine = new StateMachine(storage.state(), Limits.DEFAULT);
-            machine.featureLevel(Limits.AUTH_LEVEL);
+            machine.featureLevel(FeatureLevel.AUTH.number());
             machine.apply(1, 0, 0, new Operation.OpenSession(storage.member().value(), 1));
             machine.apply(1, 1, 0, new Operation.AddUser("root", new byte[0]));
             machine.apply(1, 2, 0, new Operation.GrantRole("root", "root"));

@@ -74,7 +74,7 @@ class NodeEventsInEtcdMetricsTest {
     void checkpointsAndUpgradesDoNotLookLikeFaults() {
         metrics.checkpointed(1 << 30, Duration.ofSeconds(5).toNanos());
         metrics.sent(PEER, 1, 70);
-        metrics.dropped(PEER, Drop.TOO_NEW, 1);
+        metrics.dropped(PEER, Drop.TOO_LARGE, 1);
 
         assertThat(scrape().lines())
                 .contains(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.paxos.formation.Publication;
-import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.message.Envelope;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class PublisherTest {
     Path directory;
 
     private Publication listedAfterStart(Publication own, boolean advertises) {
-        new Publisher(cluster, own, advertises, 0, directory).run(true);
+        new Publisher(cluster, own, advertises, directory).run(true);
         return Publication.of(cluster.view().node().members().getFirst());
     }
 
@@ -29,10 +29,10 @@ class PublisherTest {
     void listedAddressesStayUntilTheSettingsChange() {
         listedAfterStart(HERE, false);
         listedAfterStart(HERE, false);
-        assertThat(cluster.requests()).isEmpty();
+        assertThat(cluster.requests()).containsExactly("1 RaiseFeatures");
         assertThat(listedAfterStart(MOVED, false))
                 .isEqualTo(new Publication("node-1", "there:4000", "127.0.0.1:5001", List.of()));
-        assertThat(cluster.requests()).containsExactly("1 Update");
+        assertThat(cluster.requests()).containsExactly("1 RaiseFeatures", "2 Update");
         assertThat(listedAfterStart(HERE, false)).isEqualTo(HERE);
     }
 
@@ -42,13 +42,14 @@ class PublisherTest {
         cluster.nextIsLost();
         assertThat(listedAfterStart(own, true)).isEqualTo(own);
         listedAfterStart(own, true);
-        assertThat(cluster.requests()).containsExactly("1 Update", "2 RaiseFeatures", "3 Update");
+        assertThat(cluster.requests()).containsExactly("1 RaiseFeatures", "2 Update");
     }
 
     @Test
-    void raisesTheLevelInAdvanceAndOnce() {
-        new Publisher(cluster, HERE, false, Member.RESERVATIONS_LEVEL, directory).run(true);
-        new Publisher(cluster, HERE, false, Member.RESERVATIONS_LEVEL, directory).run(true);
+    void asksForTheNewestLevelOnce() {
+        new Publisher(cluster, HERE, false, directory).run(true);
+        new Publisher(cluster, HERE, false, directory).run(true);
         assertThat(cluster.requests()).containsExactly("1 RaiseFeatures");
+        assertThat(cluster.view().featureLevel()).isEqualTo(Envelope.PROTOCOL_VERSION);
     }
 }

@@ -98,7 +98,7 @@ class AccessTest {
         return new Access(
                 node,
                 new Turns(node, ReplicaOptions.defaults()),
-                new Levels(CompletableFuture::completedFuture),
+                new Levels(() -> CompletableFuture.completedFuture(true)),
                 protectsAdministration);
     }
 

@@ -71,7 +71,7 @@ class ClientSessionsTest {
         Access access = new Access(
                 member,
                 new Turns(member, ReplicaOptions.defaults()),
-                new Levels(CompletableFuture::completedFuture),
+                new Levels(() -> CompletableFuture.completedFuture(true)),
                 false);
 
         new ClientSessions(access)

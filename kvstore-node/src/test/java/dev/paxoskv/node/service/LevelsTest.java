@@ -2,9 +2,7 @@ package dev.paxoskv.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,12 +18,8 @@ class LevelsTest {
     private static final Reply TOO_EARLY = new Reply.Failure(ErrorCode.LARGE_REQUESTS_UNAVAILABLE, 1);
 
     private final List<CompletableFuture<?>> counted = new ArrayList<>();
-    private final List<Integer> required = new ArrayList<>();
     private final CompletableFuture<Boolean> raised = new CompletableFuture<>();
-    private final Levels levels = new Levels(level -> {
-        required.add(level);
-        return raised;
-    });
+    private final Levels levels = new Levels(() -> raised);
 
     @Test
     void repeatsOnlyAWriteThatLackedItsLevel() {
@@ -38,11 +32,10 @@ class LevelsTest {
         raised.complete(true);
 
         assertThat(early.join()).isEqualTo(DONE);
-        assertThat(required).containsExactly(Envelope.AUTOMATIC_LEVEL);
     }
 
     @Test
-    void largeWritesWaitWithTheirMemoryAndKeepTheirErrorIfAMemberIsDown() {
+    void writesWaitWithTheirMemoryAndKeepTheirErrorIfTheLevelCannotRise() {
         List<CompletableFuture<Reply>> waiting =
                 Stream.generate(() -> write(TOO_EARLY, TOO_EARLY)).limit(100).toList();
         assertThat(counted).hasSize(100).noneMatch(CompletableFuture::isDone);
@@ -51,7 +44,6 @@ class LevelsTest {
 
         assertThat(waiting).allMatch(each -> each.join().equals(TOO_EARLY));
         assertThat(write(TOO_EARLY, DONE).join()).isEqualTo(DONE);
-        assertThat(required).containsOnly(Limits.LARGE_REQUESTS_LEVEL);
     }
 
     private CompletableFuture<Reply> write(Reply... replies) {

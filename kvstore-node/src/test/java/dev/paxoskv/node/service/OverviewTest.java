@@ -10,6 +10,7 @@ import dev.paxoskv.node.api.LocalClusterAdmin;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.rest.LocalServices;
 import dev.paxoskv.node.browse.Grouping;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.insight.Usage;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
@@ -22,7 +23,6 @@ import dev.paxoskv.node.revert.PagedRevert;
 import dev.paxoskv.node.revert.Selection;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.service.metrics.RequestMetrics;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -54,7 +54,7 @@ class OverviewTest {
             new Access(
                     ownStore,
                     new Turns(ownStore, ReplicaOptions.defaults()),
-                    new Levels(CompletableFuture::completedFuture),
+                    new Levels(() -> CompletableFuture.completedFuture(true)),
                     false),
             cluster,
             ownStore.watches());
@@ -207,8 +207,8 @@ class OverviewTest {
 
     @Test
     void aDelayedClassIsNamedToAdministratorsAndItsUsers() {
-        ownStore.featureLevel(Limits.CLASSES_LEVEL);
-        peerStore.featureLevel(Limits.CLASSES_LEVEL);
+        ownStore.featureLevel(FeatureLevel.CLASSES.number());
+        peerStore.featureLevel(FeatureLevel.CLASSES.number());
         RequestClass rule = new RequestClass("batch", List.of("bob"), List.of(), List.of(), 1, 5, 2);
         apply(new Operation.SetClass(rule), ownStore, peerStore);
         apply(new Operation.AddUser("bob", new byte[0]), ownStore);

@@ -18,7 +18,6 @@ import dev.paxoskv.node.replica.request.Limit;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.scope.Scope;
 import dev.paxoskv.node.statemachine.command.Compare;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
@@ -60,7 +59,7 @@ class TurnsTest {
     private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
     private final AtomicLong clock = new AtomicLong();
     private final Turns turns = new Turns(store, ReplicaOptions.defaults(), clock::get, ticks::add);
-    private final Access access = new Access(store, turns, new Levels(CompletableFuture::completedFuture), false);
+    private final Access access = new Access(store, turns, new Levels(() -> CompletableFuture.completedFuture(true)), false);
 
     @AfterEach
     void stop() {
@@ -556,7 +555,7 @@ class TurnsTest {
     }
 
     private void limitBytes(String prefix) {
-        store.featureLevel(Limits.CLASSES_LEVEL);
+        store.featureLevel(FeatureLevel.CLASSES.number());
         RequestClass rule = new RequestClass("limited", List.of(), List.of(), List.of(bytes(prefix)), 10, 0, 1000);
         assertThat(store.write(new Operation.SetClass(rule)).join()).isNotInstanceOf(Reply.Failure.class);
     }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -80,7 +81,7 @@ final class Sample {
 
     /** Lets this many users write once each. */
     Sample writeAsUsers(int users) {
-        machine.featureLevel(Limits.AUTH_LEVEL);
+        machine.featureLevel(FeatureLevel.AUTH.number());
         for (int user = 0; user < users; user++) {
             apply(new Operation.OnBehalf(Principal.ofCertificate("user" + user), Operation.Put.of(key(0), value())));
         }

@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.simulation.oracles.StateInvariants;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -73,12 +74,12 @@ class VersionStoreModelTest {
             operations = new RandomOperations(random);
             store = open();
             actual = newMachine();
-            expected.featureLevel(Limits.COMMAND_COST_LEVEL);
+            expected.featureLevel(FeatureLevel.COMMAND_COST.number());
         }
 
         private StateMachine newMachine() {
             StateMachine machine = new StateMachine(store, LIMITS);
-            machine.featureLevel(Limits.COMMAND_COST_LEVEL);
+            machine.featureLevel(FeatureLevel.COMMAND_COST.number());
             return machine;
         }
 

@@ -19,7 +19,7 @@ class AdmissionTest {
 
     @Test
     void admitsMemberOfSameCluster() {
-        assertThat(Admission.check(hello().build(), SELF, BOOK, false)).isEqualTo(new Admission.Admitted(1));
+        assertThat(Admission.check(hello().build(), SELF, BOOK, false)).isEqualTo(new Admission.Admitted(Envelope.OLDEST_VERSION));
     }
 
     @Test
@@ -31,7 +31,7 @@ class AdmissionTest {
     @Test
     void admitsUnknownMembersUpToLimit() {
         Handshake unknown = hello().setFromMember(5).build();
-        assertThat(Admission.check(unknown, SELF, BOOK, true)).isEqualTo(new Admission.Admitted(1));
+        assertThat(Admission.check(unknown, SELF, BOOK, true)).isEqualTo(new Admission.Admitted(Envelope.OLDEST_VERSION));
         assertThat(Admission.check(unknown, SELF, BOOK, false)).isInstanceOf(Admission.Denied.class);
     }
 
@@ -74,7 +74,7 @@ class AdmissionTest {
                 .setFromMember(CALLER.value())
                 .setToMember(1)
                 .setVersionMin(1)
-                .setVersionMax(1);
+                .setVersionMax(Envelope.OLDEST_VERSION);
     }
 
     private static void denied(Handshake hello, AddressBook book, Reason reason, String part) {

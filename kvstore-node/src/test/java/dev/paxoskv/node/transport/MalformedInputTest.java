@@ -9,6 +9,7 @@ import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.PaxosNode;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.Tuning;
+import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Command;
@@ -301,7 +302,7 @@ class MalformedInputTest {
                         .setFromMember(stranger.self.member().value())
                         .setToMember(node.self.member().value())
                         .setVersionMin(1)
-                        .setVersionMax(1)
+                        .setVersionMax(Envelope.PROTOCOL_VERSION)
                         .setName("n3"))
                 .build();
     }

@@ -69,7 +69,7 @@ public final class ClientBuilder {
     /**
      * Retries each put, delete and transaction until it has a result. It takes effect once, and returns the result of that
      * execution. Its outcome is unknown only if the call ends first, or a retry is rejected, as after the end of the client's
-     * session. The first write opens that session, which has a lease, and raises the cluster to feature level 17.
+     * session. The first write opens that session, which has a lease.
      */
     public ClientBuilder exactlyOnce() {
         exactlyOnce = true;

@@ -52,12 +52,9 @@ public enum FeatureLevel {
         return all[all.length - 1];
     }
 
-    /**
-     * Returns the level that a cluster reaches by itself. A higher one starts with the first use of its feature, so that older
-     * versions can read the snapshots and the log until then.
-     */
-    public static FeatureLevel automatic() {
-        return STAMPS;
+    /** Whether a cluster at this level has the feature. */
+    public boolean isIn(int clusterLevel) {
+        return clusterLevel >= number;
     }
 
     public int number() {

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.paxos;
 
-import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
@@ -137,14 +136,13 @@ final class Administration {
     }
 
     /**
-     * Prepares the newest automatic feature level that all members support. It rises in one step, because each change of the
+     * Prepares the newest feature level that all members support. It rises in one step, because each change of the
      * configuration fills its alpha window with no-ops.
      */
     void raiseFeatures(long now) {
         Configuration latest = configurations.latest();
-        int newest = Math.min(outbox.version(), Envelope.AUTOMATIC_LEVEL);
-        if (latest.featureLevel() < newest && isFree()) {
-            int supported = Math.min(newest, rules.supportedLevel(latest, now));
+        if (latest.featureLevel() < outbox.version() && isFree()) {
+            int supported = rules.supportedLevel(latest, now);
             if (supported > latest.featureLevel()) {
                 change = new PendingChange(NO_REQUEST, latest.after(new Change.RaiseFeatures(supported)));
             }

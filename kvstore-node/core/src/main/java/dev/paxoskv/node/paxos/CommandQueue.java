@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Stamp;
@@ -81,7 +82,7 @@ final class CommandQueue {
             bytes += command.encodedSize();
         } while (!waiting.isEmpty() && bytes + waiting.getFirst().encodedSize() <= tuning.maxEntryBytes());
         waitingBytes -= bytes;
-        return Entry.Batch.of(batch, featureLevel < Stamp.LEVEL ? null : clock);
+        return Entry.Batch.of(batch, FeatureLevel.STAMPS.isIn(featureLevel) ? clock : null);
     }
 
     /** This value is chosen: copies of its commands may be proposed again, in case the state machine could not apply them. */

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.paxos;
 
-import dev.paxoskv.node.feature.FeatureLevel;
+import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Rejected;
@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * here affects availability; only the rule for claims concerns safety.
  */
 final class MembershipRules {
-    /** The first feature level that allows changes of the configuration. */
-    static final int MEMBERSHIP_LEVEL = FeatureLevel.MEMBERSHIP.number();
-
     private final ProgressTracker progress;
     private final MemberId self;
     private final int version;
@@ -32,14 +29,9 @@ final class MembershipRules {
 
     /** Returns why a change is rejected, or null if it is possible. */
     @Nullable Rejected rejection(Configuration latest, Change change, long leadsSince, long now) {
-        if (latest.featureLevel() < MEMBERSHIP_LEVEL && !(change instanceof Change.RaiseFeatures)) {
-            return new Rejected(
-                    Reason.FEATURE_LEVEL,
-                    "a member runs a version without support for membership changes; upgrade all members, then the"
-                            + " feature level rises automatically");
-        }
-        if (latest.featureLevel() < Member.RESERVATIONS_LEVEL && change.needsReservationsLevel()) {
-            return new Rejected(Reason.FEATURE_LEVEL, "this change needs feature level " + Member.RESERVATIONS_LEVEL);
+        // this rise needs no more than any other change does, so it can always come first
+        if (latest.featureLevel() < Envelope.OLDEST_VERSION && !(change instanceof Change.RaiseFeatures)) {
+            return new Rejected(Reason.FEATURE_LEVEL, "the cluster is raising its feature level: retry");
         }
         return switch (change) {
             case Change.AddLearner(Member member) -> cannotAdd(latest, member);
@@ -126,12 +118,6 @@ final class MembershipRules {
         if (!latest.isVoter(id)) {
             return new Rejected(Reason.NOT_A_VOTER, "member " + id + " is already a learner");
         }
-        if (latest.featureLevel() < Member.DEMOTION_LEVEL && supportedLevel(latest, now) < Member.DEMOTION_LEVEL) {
-            return latest.members().stream()
-                            .anyMatch(each -> each.isStarted() && progress.mayAnswerSoon(each.id(), leadsSince, now))
-                    ? new Rejected(Reason.NOT_LEADER, "the leader has not heard from all members yet: retry")
-                    : Rejected.demotionUnsupported();
-        }
         return cannotRemoveVoter(latest, id, leadsSince, now);
     }
 
@@ -195,12 +181,15 @@ final class MembershipRules {
         return null;
     }
 
-    /** The newest feature level that every started member supports, including learners; 0 if one is not reachable. */
+    /**
+     * The newest feature level that every started member supports, including learners. One that is not reachable counts as the
+     * oldest version with which it could connect again.
+     */
     int supportedLevel(Configuration latest, long now) {
         return latest.members().stream()
                 .filter(Member::isStarted)
                 .map(Member::id)
-                .mapToInt(member -> progress.isHeard(member, now) ? progress.version(member) : 0)
+                .mapToInt(member -> progress.isHeard(member, now) ? progress.version(member) : Envelope.OLDEST_VERSION)
                 .reduce(version, Math::min);
     }
 

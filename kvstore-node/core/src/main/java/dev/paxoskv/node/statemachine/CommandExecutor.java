@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.statemachine.command.CommandBudget;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.statemachine.command.FeatureGate;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -24,6 +25,7 @@ import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.OperationValidator;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.ReplayRules;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
 import dev.paxoskv.node.statemachine.command.Reply.ClassReply;
@@ -88,7 +90,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         this.follow = follow;
         this.fence = fence;
         this.limits = limits;
-        budget = limits.commandBudget(featureLevel);
+        budget = ReplayRules.commandBudget(limits, featureLevel);
     }
 
     /** Sets the feature level of the cluster, which decides what limits apply. */
@@ -102,9 +104,9 @@ final class CommandExecutor implements TxnPlan.Executor {
 
     Reply execute(Operation operation) {
         Principal client = Authorization.principalOf(operation);
-        ErrorCode error = OperationValidator.check(operation, limits.atLevel(featureLevel));
+        ErrorCode error = OperationValidator.check(operation, ReplayRules.validation(limits, featureLevel));
         if (error == null) {
-            error = OperationValidator.checkLevel(operation, featureLevel);
+            error = FeatureGate.check(operation, featureLevel);
         }
         if (error == null) {
             error = new Authorization(auth.state(), client, leases).check(operation);
@@ -123,7 +125,7 @@ final class CommandExecutor implements TxnPlan.Executor {
         if (error != null) {
             return failure(error);
         }
-        budget = limits.commandBudget(featureLevel);
+        budget = ReplayRules.commandBudget(limits, featureLevel);
         long before = revisions.reached();
         Reply reply = run(operation, client);
         revisions.commit();
@@ -189,7 +191,7 @@ final class CommandExecutor implements TxnPlan.Executor {
             return failure;
         }
         if (attempt.write() instanceof DeleteRange) {
-            budget = limits.rangeDeleteBudget(featureLevel);
+            budget = ReplayRules.rangeDeleteBudget(limits, featureLevel);
         }
         budget.limitReply(ClientSessionTable.SESSION_BYTES);
         Reply reply = attempt.write() instanceof DeleteRange delete ? delete(delete) : run(attempt.write(), client);
@@ -254,7 +256,7 @@ final class CommandExecutor implements TxnPlan.Executor {
 
     /** A delete that is not part of a transaction may delete any number of keys. */
     private Reply deleteAlone(DeleteRange delete) {
-        budget = limits.rangeDeleteBudget(featureLevel);
+        budget = ReplayRules.rangeDeleteBudget(limits, featureLevel);
         return delete(delete);
     }
 

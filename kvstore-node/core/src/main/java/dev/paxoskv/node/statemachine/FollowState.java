@@ -1,12 +1,12 @@
 package dev.paxoskv.node.statemachine;
 
-import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Evidence;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Phase;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Report;
 import dev.paxoskv.node.statemachine.command.FollowOperation.SetFollowState;
+import dev.paxoskv.node.statemachine.command.ReplayRules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ public record FollowState(
     /** Returns the state after a step at a revision of the store; null if the step is not possible. */
     public @Nullable FollowState after(SetFollowState step, long revision, int featureLevel) {
         FollowState next = after(step, revision);
-        return next != null && next.phase != phase && remembers(featureLevel)
+        return next != null && next.phase != phase && ReplayRules.remembersCutover(featureLevel)
                 ? next.with(cutover.entering(next.phase))
                 : next;
     }
@@ -101,7 +101,7 @@ public record FollowState(
                         authRevision,
                         report,
                         comparedMillis,
-                        remembers(featureLevel) ? cutover.with(copy) : cutover)
+                        ReplayRules.remembersCutover(featureLevel) ? cutover.with(copy) : cutover)
                 : null;
     }
 
@@ -109,10 +109,6 @@ public record FollowState(
     public @Nullable FollowState after(Evidence seen) {
         boolean isPossible = (!seen.disarmed() || phase != Phase.FOLLOWING) && (!seen.stopped() || isLive());
         return seen.attempt() == attempt && isPossible ? with(cutover.with(seen)) : null;
-    }
-
-    private static boolean remembers(int featureLevel) {
-        return featureLevel >= FeatureLevel.MIGRATION.number();
     }
 
     private FollowState with(CutoverState next) {

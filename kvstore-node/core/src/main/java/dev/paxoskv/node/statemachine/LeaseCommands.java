@@ -1,12 +1,12 @@
 package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseOperation;
 import dev.paxoskv.node.statemachine.command.Operation.LeaseTime;
 import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
+import dev.paxoskv.node.statemachine.command.ReplayRules;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.Failure;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
@@ -38,10 +38,10 @@ final class LeaseCommands {
             case RevokeLease(long id) -> revoke(id);
             case KeepLeases(List<Long> ids) -> keep(ids);
             case LeaseTime(long time, long seen) -> {
-                if (featureLevel < Limits.LEASE_TIME_LEVEL) {
-                    leases.advance(time, seen);
-                } else {
+                if (ReplayRules.ignoresOutdatedLeaseTime(featureLevel)) {
                     leases.advanceUnlessOutdated(time, seen);
+                } else {
+                    leases.advance(time, seen);
                 }
                 yield expire();
             }

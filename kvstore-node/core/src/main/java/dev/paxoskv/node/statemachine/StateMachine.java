@@ -9,6 +9,7 @@ import dev.paxoskv.node.statemachine.command.Outcome.Applied;
 import dev.paxoskv.node.statemachine.command.Outcome.Reason;
 import dev.paxoskv.node.statemachine.command.Outcome.Rejected;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.ReplayRules;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.AuthReply;
 import dev.paxoskv.node.statemachine.command.Reply.LeaseReply;
@@ -126,7 +127,7 @@ public final class StateMachine {
      * of the command in the log cannot be applied after the client was told that it failed.
      */
     private Reply run(Session session, Operation operation) {
-        return session.keptBytes() >= limits.keptReplyLimit(executor.featureLevel())
+        return session.keptBytes() >= ReplayRules.keptReplyLimit(limits, executor.featureLevel())
                 ? new Reply.Failure(ErrorCode.TOO_MANY_REQUESTS, revisions.current())
                 : executor.execute(operation);
     }

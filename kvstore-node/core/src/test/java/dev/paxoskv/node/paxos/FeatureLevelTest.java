@@ -3,7 +3,6 @@ package dev.paxoskv.node.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.paxos.message.Envelope;
-import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -15,14 +14,19 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the leader of a new cluster raises the feature level, on a network that delivers each message immediately. */
 class FeatureLevelTest {
     private static final Tuning TUNING = Tuning.defaults();
     private static final ClusterId CLUSTER = new ClusterId(5);
+    private static final int MEMBERS = 3;
+
+    /** The version of a later release. */
+    private static final int NEXT = Envelope.OLDEST_VERSION + 1;
+
     private static final Genesis GENESIS =
-            new Genesis(CLUSTER, 256, new Configuration(1, List.of(member(0), member(1))));
+            new Genesis(CLUSTER, 256, new Configuration(1, List.of(member(0), member(1), member(2))));
 
     private final List<PaxosNode> nodes = new ArrayList<>();
     private final Queue<Arrival> arrivals = new ArrayDeque<>();
@@ -30,7 +34,7 @@ class FeatureLevelTest {
     /** The feature levels that the first member has seen. */
     private final List<Integer> levels = new ArrayList<>();
 
-    /** The version of the second member. */
+    /** The version of the second member, and of all streams. */
     private int older;
 
     private record Arrival(int node, Input input) {}
@@ -43,52 +47,43 @@ class FeatureLevelTest {
         return new Member(id(node), "n" + node, Member.Role.VOTER, "p" + node, "h" + node, "g" + node);
     }
 
-    @Test
-    void risesInOneStepToNewestLevelOfAllMembers() {
-        start(Envelope.AUTOMATIC_LEVEL - 1);
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void risesInOneStepToTheNewestLevelOfAllMembers(int ahead) {
+        start(Envelope.OLDEST_VERSION + ahead, MEMBERS);
         assertThat(levels).containsExactly(Configuration.BASE_LEVEL, older);
     }
 
-    @ParameterizedTest
-    @MethodSource("automaticAndNewest")
-    void risesFurtherOnlyOnRequestAndIfAllMembersSupportIt(int version) {
-        start(version);
-        assertThat(levels).containsExactly(Configuration.BASE_LEVEL, Envelope.AUTOMATIC_LEVEL);
+    @Test
+    void aMemberThatIsDownCountsAsTheOldestVersionThatCanConnect() {
+        start(NEXT, MEMBERS - 1);
+        assertThat(levels).containsExactly(Configuration.BASE_LEVEL, Envelope.OLDEST_VERSION);
 
-        for (int node = 0; node < nodes.size(); node++) {
-            arrivals.add(new Arrival(
-                    node, new Input.ChangeMembers(1, 2, new Change.RaiseFeatures(Envelope.PROTOCOL_VERSION))));
-        }
+        nodes.add(new PaxosNode(TUNING, GENESIS, id(MEMBERS - 1), NEXT, Recovered.nothing()));
         run();
-
-        assertThat(levels.getLast()).isEqualTo(version);
+        assertThat(levels.getLast()).isEqualTo(NEXT);
     }
 
-    @ParameterizedTest
-    @MethodSource("withoutAndWithDemotion")
-    void risesWithTheFirstDemotionIfAllMembersSupportIt(int version) {
-        start(version);
-        for (int node = 0; node < nodes.size(); node++) {
-            arrivals.add(new Arrival(node, new Input.ChangeMembers(1, 2, new Change.Demote(id(1 - node)))));
-        }
-        run();
-
-        boolean supported = version == Member.DEMOTION_LEVEL;
-        assertThat(levels.getLast()).isEqualTo(supported ? version : Envelope.AUTOMATIC_LEVEL);
-        assertThat(nodes.getFirst().status().latest().voters()).hasSize(supported ? 1 : 2);
+    @Test
+    void membersThatAreTooOldAreNoPartOfAQuorum() {
+        start(Envelope.OLDEST_VERSION - 1, MEMBERS);
+        assertThat(levels).containsExactly(Configuration.BASE_LEVEL);
+        assertThat(nodes).allMatch(node -> node.status().chosenUpTo() == 0);
     }
 
-    private void start(int versionOfSecond) {
+    private void start(int versionOfSecond, int running) {
         older = versionOfSecond;
-        nodes.add(new PaxosNode(TUNING, GENESIS, id(0), Envelope.PROTOCOL_VERSION, Recovered.nothing()));
-        nodes.add(new PaxosNode(TUNING, GENESIS, id(1), older, Recovered.nothing()));
+        for (int node = 0; node < running; node++) {
+            nodes.add(new PaxosNode(TUNING, GENESIS, id(node), node == 1 ? older : NEXT, Recovered.nothing()));
+        }
         run();
     }
 
     private void run() {
         for (int tick = 0; tick < 10 * TUNING.electionTicks(); tick++) {
-            arrivals.add(new Arrival(0, new Input.Tick()));
-            arrivals.add(new Arrival(1, new Input.Tick()));
+            for (int node = 0; node < nodes.size(); node++) {
+                arrivals.add(new Arrival(node, new Input.Tick()));
+            }
             while (!arrivals.isEmpty()) {
                 Arrival next = arrivals.remove();
                 nodes.get(next.node()).step(next.input()).forEach(effect -> execute(next.node(), effect));
@@ -107,17 +102,11 @@ class FeatureLevelTest {
         }
     }
 
-    /** A stream between two members uses the newest version that both support. */
     private void deliver(Envelope sent) {
-        Envelope received = new Envelope(CLUSTER, sent.from(), sent.to(), older, sent.message());
-        arrivals.add(new Arrival((int) sent.to().value() - 1, new Input.Received(received)));
-    }
-
-    static List<Integer> automaticAndNewest() {
-        return List.of(Envelope.AUTOMATIC_LEVEL, Envelope.PROTOCOL_VERSION);
-    }
-
-    static List<Integer> withoutAndWithDemotion() {
-        return List.of(Member.DEMOTION_LEVEL - 1, Member.DEMOTION_LEVEL);
+        int to = (int) sent.to().value() - 1;
+        if (to < nodes.size()) {
+            Envelope received = new Envelope(CLUSTER, sent.from(), sent.to(), older, sent.message());
+            arrivals.add(new Arrival(to, new Input.Received(received)));
+        }
     }
 }

@@ -57,8 +57,7 @@ final class Download {
         Network network = world.network();
         return source.isRunning()
                 && !network.isCut(node.index(), source.index())
-                && !network.isCut(source.index(), node.index())
-                && network.version(node.index(), source.index()) >= Network.WITH_SNAPSHOTS;
+                && !network.isCut(source.index(), node.index());
     }
 
     private void write(Snapshot whole) {

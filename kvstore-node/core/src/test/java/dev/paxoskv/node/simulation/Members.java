@@ -1,6 +1,5 @@
 package dev.paxoskv.node.simulation;
 
-import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
@@ -45,12 +44,12 @@ public final class Members {
     }
 
     /** Creates a cluster whose member ids are in the order of the names. */
-    static Members ordered(int size, int alpha) {
+    static Members ordered(int size, int alpha, int featureLevel) {
         List<MemberId> ids = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             ids.add(new MemberId(0xA + i));
         }
-        return new Members(new ClusterId(0xC1), alpha, ids, Envelope.PROTOCOL_VERSION);
+        return new Members(new ClusterId(0xC1), alpha, ids, featureLevel);
     }
 
     /** Adds a node with an empty disk that belongs to no cluster yet. Returns its number. */

@@ -1,25 +1,17 @@
 package dev.paxoskv.node.simulation;
 
 import dev.paxoskv.node.paxos.message.Envelope;
-import dev.paxoskv.node.paxos.message.Message;
-import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.simulation.faults.Conditions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The network between the members. It drops, duplicates, reorders and delays messages, repeats old ones, and cuts each
  * direction of a link separately. Messages of a node to itself always arrive.
  */
 public final class Network {
-    /**
-     * The first protocol version with changes of members, leadership transfers, snapshots and reports of damaged data.
-     */
-    public static final int WITH_SNAPSHOTS = 2;
-
     private static final int REMEMBERED = 200;
 
     private final World world;
@@ -57,11 +49,6 @@ public final class Network {
         forcedVersions[node] = protocolVersion;
     }
 
-    /** The newest protocol version that both nodes support. */
-    int version(int from, int to) {
-        return Math.min(world.node(from).version(), world.node(to).version());
-    }
-
     /** Holds matching messages until a script delivers or drops them. */
     void hold(Predicate<Envelope> which) {
         holdRules.add(which);
@@ -82,17 +69,12 @@ public final class Network {
         if (to < 0) {
             return; // a response to a forged message: it has no receiver
         }
-        int version = version(from, to);
-        Message message = inVersion(envelope.message(), version);
-        if (message == null) {
-            return;
-        }
         Envelope converted = new Envelope(
                 envelope.cluster(),
                 envelope.from(),
                 envelope.to(),
-                forcedVersions[from] > 0 ? forcedVersions[from] : version,
-                message);
+                forcedVersions[from] > 0 ? forcedVersions[from] : Envelope.PROTOCOL_VERSION,
+                envelope.message());
         Conditions conditions = world.conditions();
         if (holdRules.stream().anyMatch(rule -> rule.test(converted))) {
             heldMessages.add(converted);
@@ -106,29 +88,6 @@ public final class Network {
         if (conditions.replays()) {
             transmit(past.get(conditions.pick(past.size())));
         }
-    }
-
-    /** Converts a message to an older version; null if that version does not have it. */
-    private static @Nullable Message inVersion(Message message, int version) {
-        if (version >= WITH_SNAPSHOTS) {
-            return message;
-        }
-        return switch (message) {
-            case Message.Promise promise -> promise.faulty().isEmpty() ? promise : null;
-            case Message.Heartbeat(Ballot ballot, long round, long chosenUpTo, long settled) ->
-                new Message.Heartbeat(ballot, round, chosenUpTo, 0);
-            case Message.HeartbeatAck ack ->
-                new Message.HeartbeatAck(ack.ballot(), ack.round(), ack.chosenUpTo(), 0, 0);
-            case Message.ReadIndexRequest(long request, var acknowledged) ->
-                new Message.ReadIndexRequest(request, Ballot.ZERO);
-            case Message.TimeoutNow timeout -> null;
-            case Message.Removed removed -> null;
-            case Message.StateDigest digest -> null;
-            case Message.AskChange ask -> null;
-            case Message.AskTransfer ask -> null;
-            case Message.Answer answer -> null;
-            default -> message;
-        };
     }
 
     private void remember(Envelope envelope) {

@@ -24,7 +24,6 @@ public final class Node {
     private ReplicaState checkpoint;
     private @Nullable NodeProcess process;
     private int incarnation;
-    private int version;
     private boolean lost;
     private boolean vacant;
     private boolean diverged;
@@ -33,8 +32,7 @@ public final class Node {
     private boolean closed;
     private long clockError;
 
-    Node(World world, int index, int version, SeededRandom dice, Tamper.Factory tampers) {
-        this.version = version;
+    Node(World world, int index, SeededRandom dice, Tamper.Factory tampers) {
         this.world = world;
         this.index = index;
         this.dice = dice;
@@ -143,16 +141,6 @@ public final class Node {
     /** The node learns that it was removed. */
     void toldRemoved() {
         knowsRemoval = true;
-    }
-
-    /** The newest protocol version that it supports. */
-    public int version() {
-        return version;
-    }
-
-    /** Sets the protocol version of the next process. */
-    void upgrade(int newVersion) {
-        version = newVersion;
     }
 
     /** The last applied slot, with or without a process. */

@@ -93,7 +93,7 @@ public final class NodeProcess {
                 world.tuning(),
                 world.cast().genesis(),
                 self,
-                node.version(),
+                Envelope.PROTOCOL_VERSION,
                 recovered,
                 state.appliedSlot(),
                 this::newSession,
@@ -422,7 +422,7 @@ public final class NodeProcess {
         DurableImage image = node.disk().image();
         List<AcceptedEntry> entries = image.page(page.from(), page.maxBytes(), page.chosenUpTo());
         for (Message part : page.pages(entries, image.truncatedUpTo())) {
-            send(new Envelope(world.cast().genesis().cluster(), node.id(), page.to(), node.version(), part));
+            send(new Envelope(world.cast().genesis().cluster(), node.id(), page.to(), Envelope.PROTOCOL_VERSION, part));
         }
         if (alive && entries.isEmpty() && page.from() <= page.chosenUpTo() && image.isDamaged(page.from())) {
             input(new SessionInput.Protocol<>(new Input.Damaged(page.from())));

@@ -2,6 +2,7 @@ package dev.paxoskv.node.simulation;
 
 import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.paxos.message.Envelope;
+import java.util.List;
 
 /**
  * The sizes and limits of a run, which follow from its seed. Small numbers are likely, so that windows fill up,
@@ -20,8 +21,8 @@ import dev.paxoskv.node.paxos.message.Envelope;
  * @param faultTicks the length of the phase with faults
  * @param faultEvery the mean time between two faults, in ticks
  * @param changeEvery the mean time between two requests of the administrator, in ticks; 0 for no requests
- * @param featureLevel the feature level of the new cluster
- * @param oldBuilds the members that start with the oldest protocol version, as a bit mask
+ * @param featureLevel the feature level with which the cluster starts
+ * @param latecomers the members that are down at first, as a bit mask
  */
 public record Plan(
         int nodes,
@@ -38,7 +39,10 @@ public record Plan(
         int faultEvery,
         int changeEvery,
         int featureLevel,
-        int oldBuilds) {
+        int latecomers) {
+
+    /** The feature levels that the data of released clusters can have without the use of a later feature. */
+    public static final List<Integer> STORED_LEVELS = List.of(1, 2, 9, 11);
 
     private static final int LARGEST_COMMAND = 400;
     private static final int MAX_PEACEFUL_CLIENTS = 4;
@@ -51,8 +55,8 @@ public record Plan(
     static Plan draw(SeededRandom dice) {
         int nodes = dice.chance(0.05) ? dice.between(1, 2) : dice.chance(0.65) ? 3 : dice.chance(0.2) ? 4 : 5;
         int alpha = dice.chance(0.2) ? 256 : (int) dice.skewed(1, 64);
-        boolean mixed = dice.chance(0.1);
-        int oldBuilds = mixed ? dice.between(1, (1 << nodes) - 1) : 0;
+        boolean upgraded = dice.chance(0.1);
+        int latecomers = upgraded ? dice.between(1, (1 << nodes) - 1) : 0;
         return new Plan(
                 nodes,
                 alpha,
@@ -67,13 +71,15 @@ public record Plan(
                 dice.between(150, 600),
                 dice.between(4, 40),
                 dice.chance(0.3) ? 0 : dice.between(3, 40),
-                mixed || dice.chance(0.1) ? Envelope.OLDEST_VERSION : Envelope.PROTOCOL_VERSION,
-                oldBuilds);
+                upgraded || dice.chance(0.1)
+                        ? STORED_LEVELS.get(dice.between(0, STORED_LEVELS.size() - 1))
+                        : Envelope.PROTOCOL_VERSION,
+                latecomers);
     }
 
     /**
      * Returns the same plan for a run without faults. Queues hold all requests, windows do not delay a transfer, all
-     * nodes have the same version, and deadlines leave no time for a retry.
+     * nodes start at once, and deadlines leave no time for a retry.
      */
     Plan peaceful() {
         Tuning roomy = new Tuning(

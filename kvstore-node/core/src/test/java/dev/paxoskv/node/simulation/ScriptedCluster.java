@@ -44,7 +44,17 @@ public final class ScriptedCluster {
 
     /** Starts a cluster whose member ids ascend. {@code tampers} can put a defect into each node. */
     public ScriptedCluster(int size, int alpha, Tuning tuning, long seed, Tamper.Factory tampers) {
-        world = new World(Members.ordered(size, alpha), tuning, new SeededRandom(seed), KEPT_LINES, tampers);
+        this(Members.ordered(size, alpha, Envelope.PROTOCOL_VERSION), tuning, seed, tampers);
+    }
+
+    /** Starts a cluster from a feature level that it has stored. */
+    public static ScriptedCluster atLevel(int size, int alpha, int featureLevel, long seed) {
+        return new ScriptedCluster(
+                Members.ordered(size, alpha, featureLevel), Tuning.defaults(), seed, Tamper.Factory.NONE);
+    }
+
+    private ScriptedCluster(Members cast, Tuning tuning, long seed, Tamper.Factory tampers) {
+        world = new World(cast, tuning, new SeededRandom(seed), KEPT_LINES, tampers);
         world.conditions().calm();
         world.conditions().minDelay = 100;
         world.conditions().maxDelay = 100;

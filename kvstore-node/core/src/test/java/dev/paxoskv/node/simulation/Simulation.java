@@ -1,6 +1,5 @@
 package dev.paxoskv.node.simulation;
 
-import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.simulation.clients.Administrator;
@@ -184,8 +183,7 @@ public final class Simulation {
         Violation violation = null;
         world.trace().event("", "seed " + seed + " " + plan);
         try {
-            beginWithOldBuilds();
-            world.nodes().forEach(Node::start);
+            startMembers();
             clients.start();
             administrator.start();
             injector.plan(faults);
@@ -209,22 +207,14 @@ public final class Simulation {
                 world.trace().lines());
     }
 
-    /** Starts some members with an old build, and upgrades them during the run. */
-    private void beginWithOldBuilds() {
+    /** Starts the members, some of them only during the run. */
+    private void startMembers() {
         for (Node node : List.copyOf(world.nodes())) {
-            if (((plan.oldBuilds() >> node.index()) & 1) != 0) {
-                node.upgrade(Envelope.OLDEST_VERSION);
-                world.after(dice.between(1L, plan.faultTicks()) * World.TICK, () -> upgrade(node));
+            if (((plan.latecomers() >> node.index()) & 1) == 0) {
+                node.start();
+            } else {
+                world.after(dice.between(1L, plan.faultTicks() - 1L) * World.TICK, node::start);
             }
-        }
-    }
-
-    private static void upgrade(Node node) {
-        boolean running = node.isRunning();
-        node.crash();
-        node.upgrade(Envelope.PROTOCOL_VERSION);
-        if (running) {
-            node.start();
         }
     }
 
@@ -339,9 +329,6 @@ public final class Simulation {
         NodeProcess process = node.process();
         if (process != null && process.isPaused()) {
             process.pause(false);
-        }
-        if (node.version() < Envelope.PROTOCOL_VERSION) {
-            upgrade(node);
         }
         node.start();
     }

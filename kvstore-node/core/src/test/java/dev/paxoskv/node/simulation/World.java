@@ -1,7 +1,6 @@
 package dev.paxoskv.node.simulation;
 
 import dev.paxoskv.node.paxos.Tuning;
-import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.simulation.faults.Conditions;
@@ -56,7 +55,7 @@ public final class World {
         oracles = new Oracles(this);
         network = new Network(this);
         for (int i = 0; i < cast.size(); i++) {
-            nodes.add(new Node(this, i, Envelope.PROTOCOL_VERSION, dice.split(), tampers));
+            nodes.add(new Node(this, i, dice.split(), tampers));
         }
     }
 
@@ -68,7 +67,7 @@ public final class World {
     /** Adds such a node with a given member id. */
     public Node join(MemberId id) {
         int index = cast.join(id);
-        nodes.add(new Node(this, index, Envelope.PROTOCOL_VERSION, dice.split(), tampers));
+        nodes.add(new Node(this, index, dice.split(), tampers));
         return nodes.getLast();
     }
 

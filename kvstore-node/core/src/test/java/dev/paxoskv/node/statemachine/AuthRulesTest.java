@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -47,7 +48,7 @@ class AuthRulesTest {
 
     @BeforeEach
     void enable() {
-        machine.machine().featureLevel(Limits.AUTH_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.AUTH.number());
         machine.put("a", "1");
         machine.put("z", "1");
         done(new AddUser("root", bytes("hash")));
@@ -262,7 +263,7 @@ class AuthRulesTest {
     @Test
     void rejectsUsersBelowFeatureLevel() {
         Machine old = new Machine();
-        old.machine().featureLevel(Limits.AUTH_LEVEL - 1);
+        old.machine().featureLevel(FeatureLevel.AUTH.number() - 1);
         assertThat(old.fail(new AddUser("x", NONE))).isEqualTo(ErrorCode.AUTH_UNAVAILABLE);
     }
 }

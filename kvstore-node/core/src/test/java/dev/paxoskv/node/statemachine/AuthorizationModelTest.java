@@ -3,9 +3,9 @@ package dev.paxoskv.node.statemachine;
 import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -102,7 +102,7 @@ class AuthorizationModelTest {
     private int run(int seed) {
         Random random = new Random(seed);
         Machine machine = new Machine();
-        machine.machine().featureLevel(Limits.AUTH_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.AUTH.number());
         NaiveChecker naive = new NaiveChecker(LETTERS);
         machine.apply(new AddUser("root", bytes("x")));
         machine.apply(new GrantRole("root", "root"));

@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -27,7 +28,7 @@ class ClassRulesTest {
 
     @BeforeEach
     void upgrade() {
-        machine.machine().featureLevel(Limits.CLASSES_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.CLASSES.number());
     }
 
     private static List<String> words(String text) {
@@ -124,7 +125,7 @@ class ClassRulesTest {
 
         assertThat(machine.fail(new OnBehalf(Principal.ofCertificate("alice"), change)))
                 .isEqualTo(ErrorCode.PERMISSION_DENIED);
-        machine.machine().featureLevel(Limits.CLASSES_LEVEL - 1);
+        machine.machine().featureLevel(FeatureLevel.CLASSES.number() - 1);
         assertThat(machine.fail(change)).isEqualTo(ErrorCode.CLASSES_UNAVAILABLE);
         assertThat(machine.fail(new OnBehalf(Principal.ofCertificate("root"), change)))
                 .isEqualTo(ErrorCode.CLASSES_UNAVAILABLE);

@@ -3,6 +3,7 @@ package dev.paxoskv.node.statemachine;
 import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -150,7 +151,7 @@ class ExactlyOnceTest {
     /** Every member keeps the replies of a session until its next command, and each checkpoint contains them. */
     @Test
     void newerFeatureLevelAllowsAnEighthOfTheReplyBytes() {
-        machine.featureLevel(Limits.SMALL_REPLIES_LEVEL);
+        machine.featureLevel(FeatureLevel.SMALL_REPLIES.number());
         open(S, 1, 1);
         machine.apply(S, 1, 1, put("x".repeat(600)));
         Range read = Range.of(bytes("a"));

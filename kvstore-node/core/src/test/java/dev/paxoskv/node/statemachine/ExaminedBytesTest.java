@@ -4,11 +4,11 @@ import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Compare.Result;
 import dev.paxoskv.node.statemachine.command.Compare.Target;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.Bounds;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
@@ -66,16 +66,16 @@ class ExaminedBytesTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("tooMuch")
     void rejectsAWriteThatExaminesTooMuchFromItsFeatureLevelOn(Txn reads) {
-        machine.machine().featureLevel(Limits.EXAMINED_BYTES_LEVEL - 1);
+        machine.machine().featureLevel(FeatureLevel.EXAMINED_BYTES.number() - 1);
         long revision = machine.apply(writing(reads), TxnReply.class).revision();
-        machine.machine().featureLevel(Limits.EXAMINED_BYTES_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.EXAMINED_BYTES.number());
         assertThat(machine.fail(writing(reads))).isEqualTo(ErrorCode.TOO_MANY_KEYS);
         assertThat(machine.machine().view().revision()).isEqualTo(revision);
     }
 
     @Test
     void acceptsAWriteAtTheLimit() {
-        machine.machine().featureLevel(Limits.EXAMINED_BYTES_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.EXAMINED_BYTES.number());
         Txn most = comparing(64, DIFFERS.withRangeEnd(bytes("l")), PUT);
         assertThat(machine.apply(most, TxnReply.class).succeeded()).isTrue();
     }

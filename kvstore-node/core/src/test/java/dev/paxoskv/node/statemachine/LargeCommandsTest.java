@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
@@ -27,11 +28,11 @@ class LargeCommandsTest {
     @Test
     void onlyTheFeatureLevelDecidesWhatIsTooLarge() {
         Put largest = Put.of(KEY, new byte[(10 << 20) - 1]);
-        machine.machine().featureLevel(Limits.LARGE_REQUESTS_LEVEL - 1);
+        machine.machine().featureLevel(FeatureLevel.LARGE_REQUESTS.number() - 1);
         assertThat(machine.fail(largest)).isEqualTo(ErrorCode.VALUE_TOO_LARGE);
         assertThat(machine.fail(puts(129))).isEqualTo(ErrorCode.TOO_MANY_OPERATIONS);
 
-        machine.machine().featureLevel(Limits.LARGE_REQUESTS_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.LARGE_REQUESTS.number());
         assertThat(machine.apply(largest)).isInstanceOf(PutReply.class);
         assertThat(machine.apply(puts(16_384), TxnReply.class).responses()).hasSize(16_384);
         assertThat(machine.fail(Put.of(KEY, new byte[10 << 20]))).isEqualTo(ErrorCode.REQUEST_TOO_LARGE);
@@ -40,7 +41,7 @@ class LargeCommandsTest {
 
     @Test
     void aWriteKeepsAndReturnsTheLargestValue() {
-        machine.machine().featureLevel(Limits.LARGE_REQUESTS_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.LARGE_REQUESTS.number());
         machine.apply(Put.of(KEY, new byte[RequestSize.MOST.bytes() - 1]));
 
         PutReply reply = machine.apply(new Put(KEY, new byte[0], 0, true, true, false), PutReply.class);

@@ -3,6 +3,7 @@ package dev.paxoskv.node.statemachine;
 import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
@@ -117,7 +118,7 @@ class LeaseRulesTest {
     /** Without this rule, the time of the former leader would end the lease after one second instead of ten. */
     @Test
     void lateTimeOfAFormerLeaderIsIgnored() {
-        machine.machine().featureLevel(Limits.LEASE_TIME_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.LEASE_TIME.number());
         grant(7, 10);
         LeaseTable leases = machine.machine().view().leases();
         long seenByFormerLeader = leases.renewals();
@@ -133,7 +134,7 @@ class LeaseRulesTest {
     /** Both leaders saw the same renewals, but the next one has set the deadline meanwhile. */
     @Test
     void lateTimeIsIgnoredEvenWithoutFurtherRenewals() {
-        machine.machine().featureLevel(Limits.LEASE_TIME_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.LEASE_TIME.number());
         grant(7, 10);
         LeaseTable leases = machine.machine().view().leases();
         long seen = leases.renewals();
@@ -205,7 +206,7 @@ class LeaseRulesTest {
 
     @Test
     void clusterWithOldMembersHasNoLeases() {
-        machine.machine().featureLevel(Limits.LEASES_LEVEL - 1);
+        machine.machine().featureLevel(FeatureLevel.LEASES.number() - 1);
         assertThat(machine.fail(new GrantLease(1, 60))).isEqualTo(ErrorCode.LEASES_UNAVAILABLE);
     }
 

@@ -37,7 +37,7 @@ final class Machine {
         MemoryStateStore restored = new MemoryStateStore();
         new ImportedState().complete(StateRestorer.following(restored.sink()), Limits.DEFAULT, 0, 1, 0);
         Machine copy = new Machine(Limits.DEFAULT, restored);
-        copy.machine.featureLevel(Limits.FOLLOW_LEVEL);
+        copy.machine.featureLevel(FeatureLevel.FOLLOW.number());
         return copy;
     }
 
@@ -48,7 +48,7 @@ final class Machine {
     private Machine(Limits limits, MemoryStateStore store) {
         this.store = store;
         machine = new StateMachine(store, limits);
-        machine.featureLevel(Limits.LEASES_LEVEL);
+        machine.featureLevel(FeatureLevel.LEASES.number());
         machine.apply(SESSION, 0, 0, new OpenSession(1, 1));
     }
 

@@ -3,7 +3,7 @@ package dev.paxoskv.node.statemachine;
 import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.RequestClass;
@@ -19,7 +19,7 @@ class MetadataSizeTest {
 
     @Test
     void foreseesTheGrowthByEachCommandAndFallsWithRemovals() {
-        machine.machine().featureLevel(Limits.CLASSES_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.CLASSES.number());
         List<Operation> additions = List.of(
                 new Operation.AddUser("app", bytes("hash")),
                 new Operation.AddRole("reader"),

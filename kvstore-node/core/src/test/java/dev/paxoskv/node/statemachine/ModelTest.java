@@ -2,6 +2,7 @@ package dev.paxoskv.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.OpenSession;
@@ -57,8 +58,8 @@ class ModelTest {
         Run(long seed) {
             random = new Random(seed);
             operations = new RandomOperations(random);
-            plain.featureLevel(Limits.QUOTA_LEVEL);
-            disturbed.featureLevel(Limits.QUOTA_LEVEL);
+            plain.featureLevel(FeatureLevel.QUOTA.number());
+            disturbed.featureLevel(FeatureLevel.QUOTA.number());
         }
 
         void run() {
@@ -111,7 +112,7 @@ class ModelTest {
             disturbed.saveMeta();
             store = store.copy();
             disturbed = new StateMachine(store, Limits.DEFAULT);
-            disturbed.featureLevel(Limits.QUOTA_LEVEL);
+            disturbed.featureLevel(FeatureLevel.QUOTA.number());
             assertThat(disturbed.appliedSlot()).isEqualTo(plain.appliedSlot());
             assertThat(disturbed.stateHash()).isEqualTo(plain.stateHash());
         }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.statemachine;
 import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -28,7 +29,7 @@ class QuotaRulesTest {
 
     @BeforeEach
     void upgrade() {
-        machine.machine().featureLevel(Limits.QUOTA_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.QUOTA.number());
     }
 
     private boolean set(String prefix, long maxKeys, long maxBytes) {
@@ -187,7 +188,7 @@ class QuotaRulesTest {
         assertThat(machine.fail(new SetQuota(bytes("a"), 0, 0))).isEqualTo(ErrorCode.INVALID_QUOTA);
         assertThat(machine.fail(new SetQuota(bytes("a"), -1, 1))).isEqualTo(ErrorCode.INVALID_QUOTA);
         assertThat(machine.fail(new RemoveQuota(bytes("a")))).isEqualTo(ErrorCode.QUOTA_NOT_FOUND);
-        machine.machine().featureLevel(Limits.QUOTA_LEVEL - 1);
+        machine.machine().featureLevel(FeatureLevel.QUOTA.number() - 1);
         assertThat(machine.fail(new SetQuota(bytes("a"), 1, 0))).isEqualTo(ErrorCode.QUOTAS_UNAVAILABLE);
     }
 }

@@ -3,6 +3,7 @@ package dev.paxoskv.node.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -35,7 +36,7 @@ class RevisionAuthorsTest {
     private final Machine machine = new Machine();
 
     RevisionAuthorsTest() {
-        machine.machine().featureLevel(Limits.AUTH_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.AUTH.number());
     }
 
     private long as(String user, Operation operation) {
@@ -118,7 +119,7 @@ class RevisionAuthorsTest {
 
         StateMachine restarted = new StateMachine(machine.store(), Limits.DEFAULT);
         assertThat(restarted.stateHash()).isEqualTo(machine.machine().stateHash());
-        restarted.featureLevel(Limits.AUTH_LEVEL);
+        restarted.featureLevel(FeatureLevel.AUTH.number());
         restarted.apply(Machine.SESSION, 9, 9, new OnBehalf(Principal.ofCertificate("alice"), PUT));
         restarted.finishSlot(9);
         assertThat(LongStream.rangeClosed(2, 4)

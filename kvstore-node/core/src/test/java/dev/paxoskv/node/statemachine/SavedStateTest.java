@@ -4,6 +4,7 @@ import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -112,7 +113,7 @@ class SavedStateTest {
     @Test
     void copiesKeptRepliesOnlyOnce() {
         Machine machine = new Machine();
-        machine.machine().featureLevel(Limits.QUOTA_LEVEL);
+        machine.machine().featureLevel(FeatureLevel.QUOTA.number());
         machine.apply(new GrantLease(1, 60));
         machine.apply(new AddUser("alice", bytes("hash")));
         machine.apply(new SetQuota(bytes("a"), 10, 0));

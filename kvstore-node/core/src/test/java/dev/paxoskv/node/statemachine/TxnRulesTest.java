@@ -4,6 +4,7 @@ import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.Compare.Result;
 import dev.paxoskv.node.statemachine.command.Compare.Target;
@@ -288,7 +289,7 @@ class TxnRulesTest {
         Put b = new Put(bytes("b"), bytes(""), 0, false, true, false);
         Put c = new Put(bytes("c"), bytes(""), 0, false, true, false);
         assertThat(small.apply(then(a, b, c))).isInstanceOf(TxnReply.class);
-        small.machine().featureLevel(Limits.COMMAND_COST_LEVEL);
+        small.machine().featureLevel(FeatureLevel.COMMAND_COST.number());
         assertThat(small.apply(then(a, b))).isInstanceOf(TxnReply.class);
         assertThat(small.apply(c)).isInstanceOf(PutReply.class);
         long revision = small.machine().view().revision();
@@ -370,10 +371,10 @@ class TxnRulesTest {
         Put put = Put.of(bytes("a"), bytes("1"));
         for (Txn txn : List.of(when(existBefore("k5"), put), then(deleteBefore("k5")))) {
             Machine small = examiningThreeOf(4);
-            small.machine().featureLevel(Limits.EXAMINED_KEYS_LEVEL);
+            small.machine().featureLevel(FeatureLevel.EXAMINED_KEYS.number());
             assertExaminesTooManyKeys(small, txn);
             small = examiningThreeOf(4);
-            small.machine().featureLevel(Limits.EXAMINED_KEYS_LEVEL - 1);
+            small.machine().featureLevel(FeatureLevel.EXAMINED_KEYS.number() - 1);
             assertThat(small.apply(txn, TxnReply.class).succeeded()).isTrue();
         }
     }
@@ -391,7 +392,7 @@ class TxnRulesTest {
         Txn once = then(put, past);
         Txn twice = then(put, past, past);
         assertThat(small.apply(twice)).isInstanceOf(TxnReply.class);
-        small.machine().featureLevel(Limits.COMMAND_COST_LEVEL);
+        small.machine().featureLevel(FeatureLevel.COMMAND_COST.number());
         assertThat(small.apply(once)).isInstanceOf(TxnReply.class);
         long revision = small.machine().view().revision();
         assertThat(small.fail(twice)).isEqualTo(ErrorCode.TOO_MANY_KEYS);

@@ -141,7 +141,9 @@ public final class EtcdErrors {
             case LAST_VOTER -> precondition("re-configuration failed due to not enough started members");
             case BAD_TARGET -> precondition("bad leader transferee");
             case TOO_MANY_MEMBERS -> precondition("too many learner members in cluster");
-            case FEATURE_LEVEL -> precondition("a member runs a build that is too old for this; upgrade it first");
+            case FEATURE_LEVEL ->
+                precondition("the cluster has not reached the feature level for this change: finish the upgrade of all"
+                        + " members, and retry");
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.service.members;
 
 import dev.paxoskv.client.internal.input.Hosts;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
@@ -93,26 +94,13 @@ public final class MemberChanges {
     }
 
     private CompletableFuture<ClusterView> reserve(Change.Reserve reservation, Consumer<ClusterView> requireFree) {
-        Wanted reserved = new Wanted(
+        return make(new Wanted(
                 view -> {
                     requireFree.accept(view);
                     return membership.reserve(view.epoch(), reservation);
                 },
                 view -> has(view, reservation.id()),
-                false);
-        return requireLevel(Member.RESERVATIONS_LEVEL)
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        failure.getCause() instanceof Rejection rejection && rejection.reason() == Reason.FEATURE_LEVEL
-                                ? cannotReserve(reservation.peerAddress())
-                                : failure))
-                .thenCompose(_ -> make(reserved));
-    }
-
-    private static AdminException cannotReserve(String address) {
-        return new AdminException(
-                AdminException.Kind.NODE_UNREACHABLE,
-                "cannot reach a node at " + address + "; start the new node before you add it. To add it first, all"
-                        + " members must be reachable and support feature level " + Member.RESERVATIONS_LEVEL);
+                false));
     }
 
     private static MemberId newId() {
@@ -141,8 +129,9 @@ public final class MemberChanges {
                 .thenCompose(this::settled);
     }
 
-    /** Raises the feature level, unless the cluster has reached it. */
-    public CompletableFuture<ClusterView> requireLevel(int level) {
+    /** Asks for the newest feature level, unless the cluster has reached it. */
+    public CompletableFuture<ClusterView> reachNewestLevel() {
+        int level = FeatureLevel.newest().number();
         return attempt(
                 new Wanted(
                         view -> membership.raiseFeatures(view.epoch(), level),

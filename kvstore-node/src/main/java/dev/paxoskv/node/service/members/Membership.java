@@ -193,7 +193,7 @@ public final class Membership {
         return change(expectedEpoch, new Change.Promote(member));
     }
 
-    /** Raises the feature level, if all members are reachable and support it. */
+    /** Raises the feature level, if all members support it. */
     CompletableFuture<ChangeOutcome> raiseFeatures(long expectedEpoch, int level) {
         return admin.change(expectedEpoch, new Change.RaiseFeatures(level));
     }

@@ -249,20 +249,6 @@ public final class EtcdSnapshot implements AutoCloseable {
         return Math.max(compactRevision("finishedCompactRev"), compactRevision("scheduledCompactRev"));
     }
 
-    /** Whether a value needs {@link Limits#LARGE_REQUESTS_LEVEL}. Reads all versions. */
-    public boolean hasLargeValues() throws IOException {
-        int usual = RequestSize.DEFAULT.bytes();
-        BoltCursor all = file.bucket("key");
-        while (all.next()) {
-            byte[] stored = all.value();
-            if (stored.length > usual
-                    && EtcdRecords.change(all.key(), stored).version().value().length > usual) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Returns the ids in ascending order. */
     private long[] readLeases(ImportedState state) throws IOException {
         BoltCursor all = file.bucket("lease");

@@ -15,7 +15,6 @@ import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.service.auth.Authenticator;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
@@ -96,7 +95,7 @@ final class Scene {
     private void addMembers() {
         Member learner = new Member(new MemberId(2), "n2", Member.Role.LEARNER, "h2:3000", "h2:4000", "h2:5000");
         cluster.change(1, new Change.AddLearner(learner)).join();
-        cluster.change(2, new Change.RaiseFeatures(Limits.CLASSES_LEVEL)).join();
+        cluster.change(2, new Change.RaiseFeatures(FeatureLevel.CLASSES.number())).join();
         for (int i = 2; i <= 3; i++) {
             String host = "h" + i;
             cluster.running(

@@ -14,7 +14,6 @@ import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.api.probes.EtcdProbe;
 import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.insight.ClusterStatus;
-import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.command.Operation.SetFence;
@@ -67,7 +66,6 @@ class FenceTest {
     @Test
     void isVisibleUntilItIsDisarmed() {
         assertThat(alarm(AlarmAction.ACTIVATE, 1)).containsExactly(FENCE);
-        assertThat(etcd.cluster.view().featureLevel()).isEqualTo(FeatureLevel.MIGRATION.number());
         assertThat(alarm(AlarmAction.DEACTIVATE, 2)).isEmpty();
         assertThat(alarm(AlarmAction.GET, 0)).containsExactly(FENCE);
         assertThat(maintenance.status(StatusRequest.getDefaultInstance()).getErrorsList())
@@ -91,24 +89,22 @@ class FenceTest {
     }
 
     @Test
-    void requestsWithoutAnEffectDoNotRaiseTheLevel() {
+    void needsAnInventedIdAndALiveCluster() {
         for (long id : List.of(0L, LocalKeyValueService.MEMBER.value())) {
             assertThatThrownBy(() -> alarm(AlarmAction.ACTIVATE, id))
                     .hasMessageContainingAll("INVALID_ARGUMENT", "invented");
             assertThat(alarm(AlarmAction.DEACTIVATE, id)).isEmpty();
         }
         etcd.store.follow();
+        etcd.store.featureLevel(FeatureLevel.MIGRATION.number());
         assertThatThrownBy(() -> alarm(AlarmAction.ACTIVATE, 1)).hasMessageContaining("follows an etcd");
-        assertThat(etcd.cluster.requests()).isEmpty();
     }
 
     @Test
-    void namesTheLevelThatAMemberLacks() {
-        for (int attempt = 0; attempt < 1000; attempt++) {
-            etcd.cluster.nextIsRejected(Reason.FEATURE_LEVEL);
-        }
+    void failsIfTheLevelDoesNotRise() {
+        etcd.store.featureLevel(FeatureLevel.FOLLOW.number());
         assertThatThrownBy(() -> alarm(AlarmAction.ACTIVATE, 1))
-                .hasMessageContainingAll("FAILED_PRECONDITION", "feature level " + FeatureLevel.MIGRATION.number());
+                .hasMessageContainingAll("FAILED_PRECONDITION", "feature level for the fence");
         assertThat(alarm(AlarmAction.GET, 0)).isEmpty();
     }
 }

@@ -8,13 +8,13 @@ import dev.paxoskv.node.admission.MemoryLimits;
 import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.api.LocalKeyValueService;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.network.RawHttp2;
 import dev.paxoskv.node.port.grpc.ClientLimits;
 import dev.paxoskv.node.replica.ReplicaOptions;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.runtime.FairnessMetrics;
 import dev.paxoskv.node.service.Turns;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -237,7 +237,7 @@ class LargeRangesTest {
         try (LocalEtcd limited = new LocalEtcd(store -> new Turns(store, ReplicaOptions.defaults(), () -> 0, _ -> {}));
                 EtcdConnection member = new EtcdConnection(limited.port)) {
             fill(limited.store);
-            limited.store.featureLevel(Limits.CLASSES_LEVEL);
+            limited.store.featureLevel(FeatureLevel.CLASSES.number());
             limited.store
                     .write(new SetClass(new RequestClass(
                             "limited", List.of(), List.of(), List.of(new byte[] {'k'}), 10, 0, 3 << 20)))

@@ -185,7 +185,7 @@ class MembersOverEtcdTest {
                         .setIsLearner(learner)
                         .build())
                 .isIn(added.getMembersList());
-        assertThat(etcd.cluster.requests()).containsExactly("1 RaiseFeatures", "2 Reserve");
+        assertThat(etcd.cluster.requests()).containsExactly("1 Reserve");
         assertThat(failure(() -> cluster()
                         .memberAdd(request.toBuilder()
                                 .setPeerURLs(0, "http://ETCD_4.:2380")

@@ -3,7 +3,7 @@ package dev.paxoskv.node.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.feature.FeatureLevel;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
@@ -20,7 +20,7 @@ class ClassResourceTest extends HttpTestBase {
 
     @BeforeEach
     void upgrade() {
-        store.featureLevel(Limits.CLASSES_LEVEL);
+        store.featureLevel(FeatureLevel.CLASSES.number());
     }
 
     private Response set(String name, String body) {
@@ -85,13 +85,12 @@ class ClassResourceTest extends HttpTestBase {
     }
 
     @Test
-    void onlyTheFirstValidClassRaisesTheFeatureLevel() {
+    void aClassWaitsForItsFeatureLevel() {
         assertProblem(request().delete(CLASSES + "/a"), 404, "class_not_found");
-        set("a", "{}").then().statusCode(400);
         assertThat(cluster.requests()).isEmpty();
-        cluster.nextIsLost();
-        set("a", "{\"users\":[\"u\"]}").then().statusCode(200);
-        set("b", "{\"users\":[\"v\"]}").then().statusCode(200);
+
+        store.featureLevel(FeatureLevel.STAMPS.number()); // it does not follow the level of the cluster
+        assertProblem(set("a", "{\"users\":[\"u\"]}"), 503, "classes_unavailable");
         assertThat(cluster.requests()).containsExactly("1 RaiseFeatures");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
 import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
@@ -30,7 +30,7 @@ class OutputFormatsTest extends CommandTestBase {
     /** Runs a line on a new store, which has one of each thing. */
     private String printedAnew(String line) {
         store.reset();
-        store.featureLevel(Limits.CLASSES_LEVEL);
+        store.featureLevel(FeatureLevel.CLASSES.number());
         put("k", "v");
         store.write(new AddUser("ann", "hash".getBytes(UTF_8))).join();
         store.write(new AddRole("app")).join();

@@ -141,16 +141,16 @@ class SessionWritesTest extends HttpTestBase {
     }
 
     @Test
-    void onlyAnOpenThatCanSucceedRaisesTheLevel() {
-        store.featureLevel(FeatureLevel.MIGRATION.number());
-        assertProblem(attempt(0).put(KEY), 410, "session_ended");
+    void opensNoSessionBehindAFenceOrBelowItsLevel() {
         store.write(new Operation.SetFence(1, true)).join();
         assertProblem(open("{\"ttl\":60}"), 503, "not_serving");
         store.follow();
+        store.featureLevel(FeatureLevel.CLIENT_SESSIONS.number());
         assertProblem(open("{\"ttl\":60}"), 503, "not_serving");
         assertThat(cluster.requests()).isEmpty();
 
         store.reset(); // its level does not follow that of the cluster
+        assertProblem(attempt(0).put(KEY), 410, "session_ended");
         assertProblem(open("{\"ttl\":60}"), 503, "sessions_unavailable");
         assertThat(cluster.view().featureLevel()).isEqualTo(FeatureLevel.CLIENT_SESSIONS.number());
     }

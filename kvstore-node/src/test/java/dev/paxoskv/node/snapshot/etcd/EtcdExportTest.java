@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import dev.paxoskv.node.api.LocalKeyValueService;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.User;
-import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.io.IOException;
@@ -104,15 +104,12 @@ class EtcdExportTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1572864, false", "10485000, true"})
-    void keepsLargeValuesAndSaysWhetherTheyNeedTheirFeatureLevel(int bytes, boolean isLarge) throws IOException {
-        store.featureLevel(Limits.LARGE_REQUESTS_LEVEL);
+    @CsvSource({"1572864", "10485000"})
+    void keepsLargeValues(int bytes) throws IOException {
+        store.featureLevel(FeatureLevel.LARGE_REQUESTS.number());
         write(store, Operation.Put.of(key(1), new byte[bytes]));
         export();
 
-        try (EtcdSnapshot snapshot = EtcdSnapshot.open(file())) {
-            assertThat(snapshot.hasLargeValues()).isEqualTo(isLarge);
-        }
         assertThat(Objects.requireNonNull(Exports.imported(file()).view().get(key(1)))
                         .value()
                         .length)

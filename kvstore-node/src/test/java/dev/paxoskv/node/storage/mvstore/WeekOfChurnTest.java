@@ -3,6 +3,7 @@ package dev.paxoskv.node.storage.mvstore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.simulation.oracles.StateInvariants;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -131,7 +132,7 @@ class WeekOfChurnTest {
     }
 
     private List<Sizes> run(int hours) throws IOException {
-        machine.featureLevel(Limits.EXAMINED_BYTES_LEVEL);
+        machine.featureLevel(FeatureLevel.EXAMINED_BYTES.number());
         apply(new Operation.OpenSession(1, 1));
         apply(new Operation.SetQuota(new byte[0], Integer.MAX_VALUE, 0)); // counts the current data
         for (int key = 0; key < LASTING_KEYS; key++) {

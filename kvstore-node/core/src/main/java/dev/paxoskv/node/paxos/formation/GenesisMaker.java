@@ -54,9 +54,8 @@ final class GenesisMaker {
     }
 
     /**
-     * Returns the newest level that all founders support. A leader raises the level only while all members answer, so a
-     * founder that fails would keep it low. A single founder waits for nobody. It starts at the base level, which tells its
-     * cluster from a {@linkplain Genesis#isRestored restored} one.
+     * Returns the newest level that all founders support. A single founder starts at the base level, which tells its cluster from
+     * a {@linkplain Genesis#isRestored restored} one, and raises the level as soon as it leads.
      */
     private static int firstLevel(Collection<Introduction> otherFounders) {
         return otherFounders.stream()

@@ -20,11 +20,8 @@ public record Publication(String name, String http, String grpc, List<String> cl
         return new Publication(listed.name(), listed.httpAddress(), listed.grpcAddress(), listed.clientUrls());
     }
 
-    /**
-     * Returns the next change that a started member asks for; empty if it needs none. The feature level comes last,
-     * because it can take until all members are upgraded.
-     */
-    public Optional<Change> next(Member listed, int featureLevel) {
+    /** Returns the next change that a started member asks for; empty if it needs none. */
+    public Optional<Change> next(Member listed) {
         if (listed.awaitsPromotion()) {
             return Optional.of(new Change.Promote(listed.id()));
         }
@@ -36,14 +33,9 @@ public record Publication(String name, String http, String grpc, List<String> cl
                 listed.peerAddress(),
                 ListedPeer.withHost(http, host),
                 ListedPeer.withHost(grpc, host),
-                featureLevel < Member.RESERVATIONS_LEVEL ? List.of() : clientUrls,
+                clientUrls,
                 listed.reservation(),
                 listed.demoted());
-        if (!wanted.equals(listed)) {
-            return Optional.of(new Change.Update(wanted));
-        }
-        return listed.clientUrls().equals(clientUrls)
-                ? Optional.empty()
-                : Optional.of(new Change.RaiseFeatures(Member.RESERVATIONS_LEVEL));
+        return wanted.equals(listed) ? Optional.empty() : Optional.of(new Change.Update(wanted));
     }
 }

@@ -19,9 +19,9 @@ public record Envelope(ClusterId cluster, MemberId from, MemberId to, int versio
     /** The protocol version of this build. */
     public static final int PROTOCOL_VERSION = FeatureLevel.newest().number();
 
-    /** The number of {@link FeatureLevel#automatic}. */
-    public static final int AUTOMATIC_LEVEL = FeatureLevel.automatic().number();
-
-    /** The oldest supported protocol version. */
-    public static final int OLDEST_VERSION = FeatureLevel.BASE.number();
+    /**
+     * The oldest protocol version that a peer may have. The handshake rejects older ones, so a cluster can rise to this feature
+     * level without asking the members that are down.
+     */
+    public static final int OLDEST_VERSION = FeatureLevel.CLIENT_SESSIONS.number();
 }

@@ -46,8 +46,7 @@ public sealed interface Change {
     record Promote(MemberId member) implements Change {}
 
     /**
-     * Makes a voter a learner. The same change raises the feature level to {@link Member#DEMOTION_LEVEL}, so a rejected
-     * demotion leaves the way back to an older version open.
+     * Makes a voter a learner.
      *
      * @param member the voter
      */
@@ -73,14 +72,4 @@ public sealed interface Change {
      * @param level the new level
      */
     record RaiseFeatures(int level) implements Change {}
-
-    /** Whether only clusters from {@link Member#RESERVATIONS_LEVEL} on know this change. */
-    default boolean needsReservationsLevel() {
-        return switch (this) {
-            case Reserve _, Claim _ -> true;
-            case AddLearner(Member member) -> !member.clientUrls().isEmpty();
-            case Update(Member member) -> !member.clientUrls().isEmpty();
-            case Promote _, Demote _, Remove _, RaiseFeatures _ -> false;
-        };
-    }
 }

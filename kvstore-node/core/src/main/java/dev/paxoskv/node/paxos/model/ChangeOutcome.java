@@ -19,14 +19,6 @@ public sealed interface ChangeOutcome {
      */
     record Rejected(Reason reason, String text) implements ChangeOutcome {
 
-        /** The rejection of the first demotion of a cluster, while a member may not understand it. */
-        public static Rejected demotionUnsupported() {
-            return new Rejected(
-                    Reason.FEATURE_LEVEL,
-                    "the first demotion raises the feature level to " + Member.DEMOTION_LEVEL
-                            + ", so all members must be upgraded and reachable");
-        }
-
         /** The rejection of a change that was meant for another configuration. */
         public static Rejected epochMoved(long epoch, long expectedEpoch) {
             return new Rejected(
@@ -63,7 +55,7 @@ public sealed interface ChangeOutcome {
         UNSAFE,
         /** The member is the leader, which must transfer its leadership first. */
         IS_LEADER,
-        /** A member runs a version that does not support this yet. */
+        /** The cluster has not reached the feature level for this yet. */
         FEATURE_LEVEL,
         /** The member cannot become the leader. */
         BAD_TARGET,

@@ -24,7 +24,7 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
     /** The maximum number of removed members to remember. */
     public static final int MAX_REMOVED = 1024;
 
-    /** The feature level of a cluster whose members' versions are unknown. */
+    /** The feature level with which a single founder starts. */
     public static final int BASE_LEVEL = FeatureLevel.BASE.number();
 
     /**
@@ -71,10 +71,8 @@ public record Configuration(long epoch, List<Member> members, List<MemberId> rem
                         member.id().equals(node.id()) ? member.describedAs(node).claimedBy(directory) : member);
             case Change.Promote(MemberId id) ->
                 next.replaceAll(member -> member.id().equals(id) ? member.as(Member.Role.VOTER) : member);
-            case Change.Demote(MemberId id) -> {
+            case Change.Demote(MemberId id) ->
                 next.replaceAll(member -> member.id().equals(id) ? member.afterDemotion() : member);
-                level = Math.max(level, Member.DEMOTION_LEVEL);
-            }
             case Change.Remove(MemberId id) -> {
                 next.removeIf(member -> member.id().equals(id));
                 gone.add(id);

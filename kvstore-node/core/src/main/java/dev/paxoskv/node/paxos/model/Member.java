@@ -1,6 +1,5 @@
 package dev.paxoskv.node.paxos.model;
 
-import dev.paxoskv.node.feature.FeatureLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +26,6 @@ public record Member(
         List<String> clientUrls,
         @Nullable Reservation reservation,
         boolean demoted) {
-
-    /** The first feature level with reservations and client URLs. */
-    public static final int RESERVATIONS_LEVEL = FeatureLevel.RESERVATIONS.number();
-
-    /** The first feature level in which a voter can become a learner. */
-    public static final int DEMOTION_LEVEL = FeatureLevel.FOLLOW.number();
 
     /** The maximum number of client URLs. */
     public static final int MAX_CLIENT_URLS = 32;

@@ -11,7 +11,6 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Rejected;
-import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,22 +149,6 @@ final class ClientChanges<R> {
         }
         waiting.remove(id);
         effects.add(new SessionEffect.Changed<>(open.request, outcome));
-    }
-
-    /** A leader has shown its protocol version. One that does not know demotions never gets them, and so never answers. */
-    void onLeaderVersion(Ballot leader, int version, List<SessionEffect<R>> effects) {
-        if (version >= Member.DEMOTION_LEVEL) {
-            return;
-        }
-        waiting.values().removeIf(open -> {
-            boolean isLost = leader.equals(open.askedOf)
-                    && open.wish instanceof Wish.Configure wish
-                    && wish.change() instanceof Change.Demote;
-            if (isLost) {
-                effects.add(new SessionEffect.Changed<>(open.request, Rejected.demotionUnsupported()));
-            }
-            return isLost;
-        });
     }
 
     void tick(long now, List<SessionEffect<R>> effects) {

@@ -170,10 +170,6 @@ public final class SessionNode<R> {
             case AskTransfer(long request, MemberId target) ->
                 askHere(from, request, id -> new Input.Transfer(id, target));
             case Answer(long request, var outcome) -> changes.onAnswer(request, outcome, now, effects);
-            case Message.Heartbeat heartbeat -> {
-                changes.onLeaderVersion(heartbeat.ballot(), envelope.version(), effects);
-                run(new Input.Received(envelope));
-            }
             default -> run(new Input.Received(envelope));
         }
     }

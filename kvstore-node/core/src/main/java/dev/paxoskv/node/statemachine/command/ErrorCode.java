@@ -24,12 +24,8 @@ public enum ErrorCode {
     LEASE_TTL_TOO_LARGE(Status.OUT_OF_RANGE, "etcdserver: too large lease TTL"),
     /** There are {@code LeaseTable.MAX_LEASES} leases. */
     TOO_MANY_LEASES(Status.RESOURCE_EXHAUSTED, "too many leases: revoke some, or attach more keys to each"),
-    /** A member of the cluster runs a version without leases. */
-    LEASES_UNAVAILABLE(
-            Status.FAILED_PRECONDITION,
-            "leases are not available until all members run a version with leases: upgrade the other members"),
     NO_SPACE(Status.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"),
-    /** The session has more bytes of unacknowledged replies than {@link Limits#keptReplyLimit}. */
+    /** The session has more bytes of unacknowledged replies than {@link ReplayRules#keptReplyLimit}. */
     TOO_MANY_REQUESTS(Status.RESOURCE_EXHAUSTED, "etcdserver: too many requests"),
     /** The put would exceed a {@code Quota}. */
     QUOTA_EXCEEDED(
@@ -38,18 +34,10 @@ public enum ErrorCode {
     INVALID_QUOTA(Status.INVALID_ARGUMENT, "invalid quota: limit the keys, the bytes or both, to 1 or more"),
     QUOTA_NOT_FOUND(Status.NOT_FOUND, "quota not found"),
     TOO_MANY_QUOTAS(Status.RESOURCE_EXHAUSTED, "too many quotas: remove some, or use shorter prefixes"),
-    /** A member of the cluster runs a version without quotas. */
-    QUOTAS_UNAVAILABLE(
-            Status.FAILED_PRECONDITION,
-            "quotas are not available until all members run a version with quotas: upgrade the other members"),
     /** {@link RequestClass#problem()} has the cause. */
     INVALID_CLASS(Status.INVALID_ARGUMENT, "invalid class"),
     CLASS_NOT_FOUND(Status.NOT_FOUND, "there is no class with this name"),
     TOO_MANY_CLASSES(Status.RESOURCE_EXHAUSTED, "too many classes: remove some, or let several users share one"),
-    /** A member of the cluster runs a version without classes. */
-    CLASSES_UNAVAILABLE(
-            Status.FAILED_PRECONDITION,
-            "classes are not available until all members run a version with classes: start or upgrade the other members"),
     /** The reply would exceed its limit; nothing was changed. */
     REPLY_TOO_LARGE(
             Status.RESOURCE_EXHAUSTED,
@@ -61,10 +49,6 @@ public enum ErrorCode {
                     + " A write may examine 100,000 keys and 256 MiB of values"),
     /** The token is not the next revision: another write came first. */
     TOKEN_CONFLICT(Status.FAILED_PRECONDITION, "token conflict"),
-    /** A member of the cluster runs a build without users. */
-    AUTH_UNAVAILABLE(
-            Status.FAILED_PRECONDITION,
-            "users and roles are not available until all members run a version with users: upgrade the other members"),
     AUTH_NOT_ENABLED(Status.FAILED_PRECONDITION, "etcdserver: authentication is not enabled"),
     ROOT_USER_NOT_FOUND(Status.FAILED_PRECONDITION, "etcdserver: root user does not exist"),
     ROOT_ROLE_NOT_GRANTED(Status.FAILED_PRECONDITION, "etcdserver: root user does not have root role"),
@@ -92,25 +76,13 @@ public enum ErrorCode {
     INVALID_FENCE(
             Status.INVALID_ARGUMENT,
             "the alarm CORRUPT needs an invented member id, such as 1: not 0, not that of a member, and only one at a time"),
-    /** A member of the cluster is down, or runs a version without the fence. */
-    FENCE_UNAVAILABLE(
-            Status.FAILED_PRECONDITION,
-            "the cluster is not fenced, because that needs feature level 16: start or upgrade the other members"),
     FOLLOWING(
             Status.UNAVAILABLE, "this cluster follows an etcd, so nothing was done: write to etcd until the cut-over"),
     SEALED(Status.UNAVAILABLE, "the cut-over from etcd is not finished, so nothing was done: retry"),
     NOT_FOLLOWING(Status.FAILED_PRECONDITION, "this cluster is live, and follows no etcd"),
     FOLLOW_CONFLICT(Status.FAILED_PRECONDITION, "the state of following does not allow this: read the status"),
     INVALID_FOLLOW_REQUEST(Status.INVALID_ARGUMENT, "the request of the follower is malformed"),
-    COPIED_USERS_UNAVAILABLE(
-            Status.FAILED_PRECONDITION,
-            "copying etcd's changed users needs feature level 16: start or upgrade all members"),
-    EVIDENCE_UNAVAILABLE(
-            Status.FAILED_PRECONDITION,
-            "the record of a cut-over needs feature level 16: start or upgrade all members"),
     COPY_DIFFERS(Status.INVALID_ARGUMENT, "the revisions do not fit the stored keys"),
-    SESSIONS_UNAVAILABLE(
-            Status.FAILED_PRECONDITION, "exactly-once writes need feature level 17: start or upgrade all members"),
     /** Also the error for the session of another user. */
     SESSION_ENDED(
             Status.UNKNOWN,
@@ -125,14 +97,21 @@ public enum ErrorCode {
     INVALID_REQUEST_ID(
             Status.INVALID_ARGUMENT,
             "X-KV-Once must be given once, as SESSION/SEQUENCE/MARK with a mark of at most the sequence, such as 1f3a/7/5"),
-    /** The cluster is below {@link Limits#LARGE_REQUESTS_LEVEL}. Never the result of a command in the log. */
-    LARGE_REQUESTS_UNAVAILABLE(
-            Status.FAILED_PRECONDITION,
-            "the first large request needs all members: start or upgrade the other members"),
     /** Never the result of a command in the log. */
     METADATA_TOO_LARGE(
             Status.RESOURCE_EXHAUSTED,
-            "users, roles, quotas and classes have filled their memory: remove some, or raise the heap of all members");
+            "users, roles, quotas and classes have filled their memory: remove some, or raise the heap of all members"),
+
+    // One error, the lack of a feature level, under the names that kept replies store and that REST shows as its codes.
+    LEASES_UNAVAILABLE("leases"),
+    AUTH_UNAVAILABLE("users and roles"),
+    QUOTAS_UNAVAILABLE("quotas"),
+    CLASSES_UNAVAILABLE("classes"),
+    LARGE_REQUESTS_UNAVAILABLE("large requests"),
+    FENCE_UNAVAILABLE("the fence"),
+    COPIED_USERS_UNAVAILABLE("copied users"),
+    EVIDENCE_UNAVAILABLE("the record of a cut-over"),
+    SESSIONS_UNAVAILABLE("exactly-once writes");
 
     /** The class of an error; the names are those of gRPC's status codes. */
     public enum Status {
@@ -149,10 +128,24 @@ public enum ErrorCode {
 
     private final Status status;
     private final String message;
+    private final boolean lacksLevel;
 
     ErrorCode(Status status, String message) {
         this.status = status;
         this.message = message;
+        this.lacksLevel = false;
+    }
+
+    ErrorCode(String feature) {
+        this.status = Status.FAILED_PRECONDITION;
+        this.message = "the cluster has not reached the feature level for " + feature
+                + ": finish the upgrade of all members, and retry";
+        this.lacksLevel = true;
+    }
+
+    /** Whether {@link FeatureGate} has rejected an operation that a higher feature level allows. */
+    public boolean lacksLevel() {
+        return lacksLevel;
     }
 
     /** The class of this error. */

@@ -4,7 +4,7 @@ import dev.paxoskv.node.statemachine.command.Operation.GrantLease;
 import java.util.List;
 import java.util.SortedMap;
 
-/** An operation of a cluster that follows an etcd. Members know these from {@link Limits#FOLLOW_LEVEL} on. */
+/** An operation of a cluster that follows an etcd. */
 @SuppressWarnings("ArrayRecordComponent") // changes are never compared
 public sealed interface FollowOperation extends Operation {
     /** How far a cluster is in taking over from an etcd. */

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.statemachine.command;
 
-import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.store.StateHash;
 
 /**
@@ -8,24 +7,20 @@ import dev.paxoskv.node.statemachine.store.StateHash;
  *
  * <p>The limits determine the results of commands. So all members of a cluster must have the same ones, and they may only
  * change together with the cluster's feature level. They are part of {@code StateMachine.chainHash()}, so a member with
- * other limits is detected at the first comparison.
+ * other limits is detected at the first comparison. {@link ReplayRules} derives the limits of each level from them.
  *
  * @param maxKeyBytes the size of a key or of a range's end
  * @param maxValueBytes the size of a value
- * @param maxRequestBytes the total size of the keys and values of a command. From feature level {@link #COMMAND_COST_LEVEL}
- *     on, also that of the stored values that it writes again
+ * @param maxRequestBytes the total size of the keys and values of a command, and that of the stored values that it writes again
  * @param maxTxnOperations the number of compares, or of operations in a branch, of a transaction; nested transactions share
  *     the limit of the outer one
  * @param maxTxnTotalOperations the number of compares and operations of a transaction, including nested ones
  * @param maxSessions the number of members with a session
  * @param maxKeptReplies how far a command's sequence may be ahead of its session's mark
- * @param maxKeptReplyBytes the size of a session's kept replies above which further commands fail; an eighth of it from
- *     feature level {@link #SMALL_REPLIES_LEVEL} on
- * @param maxReplyBytes the size of the reply of a command in the log; an eighth of it from feature level
- *     {@link #SMALL_REPLIES_LEVEL} on
- * @param maxExaminedKeys the number of keys that a command in the log may examine, from feature level
- *     {@link #EXAMINED_KEYS_LEVEL} on; a range delete outside a transaction is exempt. From {@link #COMMAND_COST_LEVEL} on, a range
- *     at an older revision also examines each change since then
+ * @param maxKeptReplyBytes the basis for the size of a session's kept replies above which further commands fail
+ * @param maxReplyBytes the basis for the size of the reply of a command in the log
+ * @param maxExaminedKeys the number of keys that a command in the log may examine; a range delete outside a transaction is
+ *     exempt. A range at an older revision also examines each change since then
  * @param maxReadBytes the size of the reply of a read of a {@code ReadView}; the only limit that may differ between members
  */
 public record Limits(
@@ -41,39 +36,6 @@ public record Limits(
         long maxExaminedKeys,
         long maxReadBytes) {
 
-    /** The first feature level with {@link #maxExaminedKeys()}: all members enforce it from there on. */
-    public static final int EXAMINED_KEYS_LEVEL = FeatureLevel.EXAMINED_KEYS.number();
-
-    /** The first feature level with leases. */
-    public static final int LEASES_LEVEL = FeatureLevel.LEASES.number();
-
-    /** The cluster's feature level from which there are users and roles. */
-    public static final int AUTH_LEVEL = FeatureLevel.AUTH.number();
-
-    /** The first feature level with quotas. */
-    public static final int QUOTA_LEVEL = FeatureLevel.QUOTA.number();
-
-    /** The first feature level with smaller replies of commands: every member keeps them, and checkpoints contain them. */
-    public static final int SMALL_REPLIES_LEVEL = FeatureLevel.SMALL_REPLIES.number();
-
-    /** The first feature level that limits the cost of older revisions that a command reads, and of values that it copies. */
-    public static final int COMMAND_COST_LEVEL = FeatureLevel.COMMAND_COST.number();
-
-    /** The first feature level that ignores a lease time which a former leader measured. */
-    public static final int LEASE_TIME_LEVEL = FeatureLevel.LEASE_TIME.number();
-
-    /** The first feature level with {@link #MAX_EXAMINED_BYTES}. */
-    public static final int EXAMINED_BYTES_LEVEL = FeatureLevel.EXAMINED_BYTES.number();
-
-    /** The first feature level with classes of requests. */
-    public static final int CLASSES_LEVEL = FeatureLevel.CLASSES.number();
-
-    /** The first feature level with commands of up to {@link RequestSize#MOST}, and with replies for such values. */
-    public static final int LARGE_REQUESTS_LEVEL = FeatureLevel.LARGE_REQUESTS.number();
-
-    /** The first feature level at which a cluster can follow an etcd. */
-    public static final int FOLLOW_LEVEL = FeatureLevel.FOLLOW.number();
-
     /**
      * The total size of the stored values that the conditions and ranges of a command may examine. It is enough for 128
      * conditions on values of 1.5 MiB.
@@ -82,12 +44,6 @@ public record Limits(
 
     /** A read-only transaction of a view may examine more bytes by this factor. */
     private static final int READ_BYTES_FACTOR = 16;
-
-    /** The limits for replies are divided by this from {@link #SMALL_REPLIES_LEVEL} on. */
-    private static final int REPLY_DIVISOR = 8;
-
-    /** They are multiplied by this from {@link #LARGE_REQUESTS_LEVEL} on, so that a reply can contain the largest value. */
-    private static final int LARGE_REPLY_FACTOR = 3;
 
     /** A transaction has compares and two branches. */
     private static final int TXN_LISTS = 3;
@@ -165,36 +121,6 @@ public record Limits(
                 maxReadBytes);
     }
 
-    /** Returns the limits with which commands are validated at a feature level of the cluster. */
-    public Limits atLevel(int featureLevel) {
-        return featureLevel < LARGE_REQUESTS_LEVEL ? this : with(RequestSize.MOST);
-    }
-
-    /** Returns the limits of a command in the log, at a feature level of the cluster. */
-    public CommandBudget commandBudget(int featureLevel) {
-        return new CommandBudget(
-                replyLimit(maxReplyBytes, featureLevel),
-                featureLevel < EXAMINED_KEYS_LEVEL ? Long.MAX_VALUE : maxExaminedKeys,
-                featureLevel < EXAMINED_BYTES_LEVEL ? Long.MAX_VALUE : MAX_EXAMINED_BYTES,
-                featureLevel < COMMAND_COST_LEVEL ? Long.MAX_VALUE : atLevel(featureLevel).maxRequestBytes,
-                featureLevel < COMMAND_COST_LEVEL ? 0 : Long.MAX_VALUE);
-    }
-
-    /** Returns the limits of a range delete outside a transaction. */
-    public CommandBudget rangeDeleteBudget(int featureLevel) {
-        return new CommandBudget(replyLimit(maxReplyBytes, featureLevel), Long.MAX_VALUE, Long.MAX_VALUE, 0, 0);
-    }
-
-    /** Returns the size of a session's kept replies above which further commands fail, at a feature level of the cluster. */
-    public long keptReplyLimit(int featureLevel) {
-        return replyLimit(maxKeptReplyBytes, featureLevel);
-    }
-
-    private static long replyLimit(long bytes, int featureLevel) {
-        int factor = featureLevel < LARGE_REQUESTS_LEVEL ? 1 : LARGE_REPLY_FACTOR;
-        return featureLevel < SMALL_REPLIES_LEVEL ? bytes : bytes / REPLY_DIVISOR * factor;
-    }
-
     /** Returns the limits of a range of a view. It reads each value once, so the size of the store limits their bytes. */
     public CommandBudget readBudget() {
         return readBudget(Long.MAX_VALUE);
@@ -212,8 +138,7 @@ public record Limits(
 
     /**
      * Returns a number that identifies the limits, the same in every process (unlike a record's hash code).
-     * {@link #maxExaminedKeys()} is not included: members with an older version do not know that limit, and it is off as
-     * long as there are any.
+     * {@link #maxExaminedKeys()} is not included: the hashes in stored data were made without it.
      */
     public long fingerprint() {
         return new StateHash(0)

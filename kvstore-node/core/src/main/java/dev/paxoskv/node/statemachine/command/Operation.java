@@ -289,7 +289,7 @@ public sealed interface Operation
         }
     }
 
-    /** Operations on leases. Members with a version without leases do not know these: see {@link Limits#LEASES_LEVEL}. */
+    /** Operations on leases. */
     sealed interface LeaseOperation extends Operation permits GrantLease, RevokeLease, KeepLeases, LeaseTime {}
 
     /**
@@ -342,7 +342,7 @@ public sealed interface Operation
      */
     record SetFence(long id, boolean on) implements Operation {}
 
-    /** Changes a {@code Quota}. Members with a version without quotas do not know these: see {@link Limits#QUOTA_LEVEL}. */
+    /** Changes a {@code Quota}. */
     sealed interface QuotaOperation extends Operation permits SetQuota, RemoveQuota {
 
         /** The prefix of the quota's keys; empty for all keys. */
@@ -386,7 +386,7 @@ public sealed interface Operation
         }
     }
 
-    /** Changes a {@link RequestClass}. Members know these from {@link Limits#CLASSES_LEVEL} on. */
+    /** Changes a {@link RequestClass}. */
     sealed interface ClassOperation extends Operation permits SetClass, RemoveClass {
 
         /** The name of the class. */
@@ -405,10 +405,7 @@ public sealed interface Operation
     /** Removes a class. */
     record RemoveClass(String name) implements ClassOperation {}
 
-    /**
-     * An operation on users and roles. Members of builds without users do not know these operations: see
-     * {@link Limits#AUTH_LEVEL}.
-     */
+    /** An operation on users and roles. */
     sealed interface AuthOperation extends Operation
             permits SwitchAuth,
                     AddUser,

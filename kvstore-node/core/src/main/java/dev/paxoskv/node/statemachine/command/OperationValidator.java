@@ -1,6 +1,5 @@
 package dev.paxoskv.node.statemachine.command;
 
-import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ApplyRevisions;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Change;
 import dev.paxoskv.node.statemachine.command.FollowOperation.Deleted;
@@ -14,7 +13,6 @@ import dev.paxoskv.node.statemachine.command.Operation.AddTokenKey;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
 import dev.paxoskv.node.statemachine.command.Operation.AuthOperation;
 import dev.paxoskv.node.statemachine.command.Operation.ChangePassword;
-import dev.paxoskv.node.statemachine.command.Operation.ClassOperation;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRange;
 import dev.paxoskv.node.statemachine.command.Operation.DeleteRole;
@@ -91,44 +89,6 @@ public final class OperationValidator {
                                 | report.sourceCompacted())
                         < 0);
             case Compact _, OpenSession _, LeaseOperation _, SetFollowState _ -> null;
-        };
-    }
-
-    /**
-     * Removes the principal of an operation if members at this feature level cannot read it. Such a cluster has no users, so it
-     * needs none.
-     */
-    public static Operation atLevel(Operation operation, int featureLevel) {
-        return featureLevel < Limits.AUTH_LEVEL && operation instanceof OnBehalf(Principal _, Operation inner)
-                ? inner
-                : operation;
-    }
-
-    /**
-     * Why an operation must not enter the log at a feature level of the cluster: members of older builds would not know it. Null if all
-     * members do.
-     */
-    public static @Nullable ErrorCode checkLevel(Operation operation, int featureLevel) {
-        return switch (operation) {
-            case OpenClientSession _, OnBehalf(Principal _, OpenClientSession _)
-            when featureLevel < FeatureLevel.CLIENT_SESSIONS.number() -> ErrorCode.SESSIONS_UNAVAILABLE;
-            case SessionWrite _, OnBehalf(Principal _, SessionWrite _)
-            when featureLevel < FeatureLevel.CLIENT_SESSIONS.number() -> ErrorCode.SESSION_ENDED;
-            case FollowOperation _, OnBehalf(Principal _, FollowOperation _)
-            when featureLevel < Limits.FOLLOW_LEVEL -> ErrorCode.NOT_FOLLOWING;
-            case SetFence _, OnBehalf(Principal _, SetFence _)
-            when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.FENCE_UNAVAILABLE;
-            case ReplaceUsers _, OnBehalf(Principal _, ReplaceUsers _)
-            when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.COPIED_USERS_UNAVAILABLE;
-            case Evidence _, OnBehalf(Principal _, Evidence _)
-            when featureLevel < FeatureLevel.MIGRATION.number() -> ErrorCode.EVIDENCE_UNAVAILABLE;
-            case ClassOperation _, OnBehalf(Principal _, ClassOperation _)
-            when featureLevel < Limits.CLASSES_LEVEL -> ErrorCode.CLASSES_UNAVAILABLE;
-            case QuotaOperation _, OnBehalf(Principal _, QuotaOperation _)
-            when featureLevel < Limits.QUOTA_LEVEL -> ErrorCode.QUOTAS_UNAVAILABLE;
-            case LeaseOperation _ when featureLevel < Limits.LEASES_LEVEL -> ErrorCode.LEASES_UNAVAILABLE;
-            case AuthOperation _, OnBehalf _ when featureLevel < Limits.AUTH_LEVEL -> ErrorCode.AUTH_UNAVAILABLE;
-            default -> null;
         };
     }
 

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.statemachine.command;
 
+import dev.paxoskv.node.feature.FeatureLevel;
+
 /**
  * The largest request that a node admits. Unlike {@link Limits}, it never decides the result of a command in the log.
  *
@@ -11,7 +13,7 @@ public record RequestSize(int bytes, int operations) {
     /** The defaults of etcd. */
     public static final RequestSize DEFAULT = new RequestSize(3 << 19, 128);
 
-    /** What each member applies from {@link Limits#LARGE_REQUESTS_LEVEL} on. A change needs another feature level. */
+    /** What each member applies from {@link FeatureLevel#LARGE_REQUESTS} on. A change needs another feature level. */
     public static final RequestSize MOST = new RequestSize(10 << 20, 16_384);
 
     private static final int ENCODING_BYTES = 512 << 10;

@@ -158,7 +158,7 @@ class JoiningTest {
         Member listed = demoted().ofDirectory(SELF).orElseThrow();
         assertThat(claimedBy(SELF).ofDirectory(SELF).orElseThrow().awaitsPromotion())
                 .isTrue();
-        assertThat(Publication.of(listed).next(listed, Member.DEMOTION_LEVEL)).isEmpty();
+        assertThat(Publication.of(listed).next(listed)).isEmpty();
     }
 
     private Configuration demoted() {

@@ -14,7 +14,6 @@ import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
-import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.simulation.Members;
 import dev.paxoskv.node.simulation.Node;
@@ -98,9 +97,7 @@ public final class Newcomers {
         if (!through.isRunning()) {
             return;
         }
-        if (latest(through).featureLevel() < Member.RESERVATIONS_LEVEL && dice.chance(0.5)) {
-            request(through, new Change.RaiseFeatures(Member.RESERVATIONS_LEVEL));
-        } else if (!reserved.isEmpty()
+        if (!reserved.isEmpty()
                 && !world.oracles().membership().wasMember(reserved.getLast().id())) {
             Node place = reserved.getLast();
             request(through, new Change.Reserve(place.id(), line(place).peer(), dice.chance(0.6)));
@@ -171,7 +168,7 @@ public final class Newcomers {
                 Configuration known = latest(place);
                 Publication own = new Publication(place.name(), ":4000", ":5000", List.of("https://" + place.name()));
                 known.member(place.id())
-                        .flatMap(listed -> own.next(listed, known.featureLevel()))
+                        .flatMap(own::next)
                         .ifPresent(change -> request(place, change));
             }
         }

@@ -235,7 +235,7 @@ public final class FaultInjector {
                 fault.kind() == Fault.Kind.DAMAGED_LOG
                         ? image.log().headMap(chosen, true).keySet()
                         : image.log().tailMap(chosen, false).keySet());
-        if (!slots.isEmpty() && node.version() >= Network.WITH_SNAPSHOTS && losses.mayLose(node)) {
+        if (!slots.isEmpty() && losses.mayLose(node)) {
             node.damage(slots.get(fault.other() % slots.size()));
             later(fault, node::start);
         }

@@ -16,7 +16,7 @@ final class TimeDefects {
                         "stamps before all members know them",
                         RULE,
                         List.of(new Patch(
-                                "paxos/CommandQueue.java", "featureLevel < Stamp.LEVEL ? null : clock", "clock"))),
+                                "paxos/CommandQueue.java", "FeatureLevel.STAMPS.isIn(featureLevel) ? clock : null", "clock"))),
                 new Defect(
                         "a restart forgets the times",
                         RULE,

@@ -2,6 +2,7 @@ package dev.paxoskv.node.simulation.oracles;
 
 import static dev.paxoskv.node.simulation.Violation.require;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Entry;
@@ -101,10 +102,10 @@ public final class MembershipOracle {
             }
             require(member.isStarted() || member.role() == Member.Role.LEARNER, "claim before vote", () -> what);
             require(
-                    before.featureLevel() >= Member.RESERVATIONS_LEVEL
+                    before.featureLevel() >= FeatureLevel.RESERVATIONS.number()
                             || (member.reservation() == null
                                     && member.clientUrls().isEmpty()),
-                    "older versions can read the log",
+                    "the feature level allows the change",
                     () -> what);
             checkDemotion(before, next, member, what);
             boolean known = before.member(member.id()).isPresent();
@@ -140,7 +141,7 @@ public final class MembershipOracle {
         require(member.demoted() == (hasVoted && !next.isVoter(member.id())), "demotions are recorded", () -> what);
         if (member.demoted()) {
             require(!member.awaitsPromotion(), "demoted members stay learners", () -> what);
-            require(next.featureLevel() >= Member.DEMOTION_LEVEL, "older versions can read the log", () -> what);
+            require(next.featureLevel() >= FeatureLevel.FOLLOW.number(), "the feature level allows the change", () -> what);
         }
     }
 

@@ -247,7 +247,7 @@ public final class Oracles {
 
     /** A core stops its node. */
     public void halts(Node node, String reason) {
-        boolean expected = node.isDiverged() || membership.latest().featureLevel() > node.version();
+        boolean expected = node.isDiverged() || membership.latest().featureLevel() > Envelope.PROTOCOL_VERSION;
         Violation.require(expected, "halt", () -> node.name() + ": " + reason);
     }
 
@@ -321,7 +321,7 @@ public final class Oracles {
 
     private boolean isForeign(Node node, Envelope envelope) {
         return envelope.version() < Envelope.OLDEST_VERSION
-                || envelope.version() > node.version()
+                || envelope.version() > Envelope.PROTOCOL_VERSION
                 || !envelope.cluster().equals(limits.cluster())
                 || !envelope.to().equals(node.id());
     }

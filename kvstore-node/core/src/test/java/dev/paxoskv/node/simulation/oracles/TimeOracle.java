@@ -2,6 +2,7 @@ package dev.paxoskv.node.simulation.oracles;
 
 import static dev.paxoskv.node.simulation.Violation.require;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
 import dev.paxoskv.node.paxos.model.Entry;
@@ -64,7 +65,7 @@ final class TimeOracle {
     void proposed(Node node, Entry entry) {
         if (stampOf(entry) != null && proposed.putIfAbsent(entry, world.millis()) == null) {
             int level = world.oracles().membership().latest().featureLevel();
-            require(level >= Stamp.LEVEL, "feature level", () -> node.name() + " stamps a batch at level " + level);
+            require(level >= FeatureLevel.STAMPS.number(), "feature level", () -> node.name() + " stamps a batch at level " + level);
         }
     }
 

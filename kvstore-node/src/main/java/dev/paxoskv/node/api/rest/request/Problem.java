@@ -190,7 +190,6 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case LEASE_EXISTS -> none(409, name, "a lease with this id exists; choose another id");
             case LEASE_TTL_TOO_LARGE -> none(400, name, "the TTL is too large: the limit is 9,000,000,000 seconds");
             case TOO_MANY_LEASES -> none(429, name, code.message());
-            case LEASES_UNAVAILABLE -> none(503, name, code.message());
             case NO_SPACE ->
                 none(
                         507,
@@ -203,25 +202,23 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case INVALID_CLASS -> none(400, name, code.message());
             case CLASS_NOT_FOUND -> none(404, name, code.message());
             case TOO_MANY_QUOTAS, TOO_MANY_CLASSES -> none(409, name, code.message());
-            case QUOTAS_UNAVAILABLE, CLASSES_UNAVAILABLE, LARGE_REQUESTS_UNAVAILABLE -> none(503, name, code.message());
+            case LEASES_UNAVAILABLE,
+                    AUTH_UNAVAILABLE,
+                    QUOTAS_UNAVAILABLE,
+                    CLASSES_UNAVAILABLE,
+                    LARGE_REQUESTS_UNAVAILABLE,
+                    SESSIONS_UNAVAILABLE -> none(503, name, code.message());
             case TOO_MANY_REQUESTS -> none(429, name, "this node has too many unfinished writes; try again later");
             case REPLY_TOO_LARGE, TOO_MANY_KEYS -> none(400, name, code.message());
             case FOLLOWING, SEALED -> none(503, "not_serving", code.message());
-            case NOT_FOLLOWING,
-                    FOLLOW_CONFLICT,
-                    INVALID_FOLLOW_REQUEST,
-                    EVIDENCE_UNAVAILABLE,
-                    COPIED_USERS_UNAVAILABLE,
-                    COPY_DIFFERS -> badRequest(code.message());
-            case FENCED, FENCE_UNAVAILABLE -> none(503, "not_serving", code.message());
+            case NOT_FOLLOWING, FOLLOW_CONFLICT, INVALID_FOLLOW_REQUEST, COPY_DIFFERS -> badRequest(code.message());
+            case FENCED, FENCE_UNAVAILABLE, EVIDENCE_UNAVAILABLE, COPIED_USERS_UNAVAILABLE -> none(503, "not_serving", code.message());
             case INVALID_FENCE -> badRequest(code.message());
-            case SESSIONS_UNAVAILABLE -> none(503, name, code.message());
             case SESSION_ENDED, RESULT_RELEASED -> new Problem(410, name, code.message(), Effect.UNKNOWN);
             case SESSION_FULL -> none(429, name, code.message());
             case SEQUENCE_REUSED -> none(422, name, code.message());
             case INVALID_REQUEST_ID -> badRequest(code.message());
             case TOKEN_CONFLICT -> none(409, name, code.message());
-            case AUTH_UNAVAILABLE -> none(503, name, code.message());
             case AUTH_NOT_ENABLED -> none(409, name, "authentication is disabled: no login is needed");
             case ROOT_USER_NOT_FOUND, ROOT_ROLE_NOT_GRANTED ->
                 none(409, name, "create the user root and grant it the role root first");
