@@ -51,7 +51,6 @@ import java.util.function.Consumer;
  * @param foundingDelay how long it listens for members of an existing cluster before it founds one
  * @param exitsWhenExcluded whether the process ends when the node is out for good
  * @param isStrictReconfig whether it rejects changes of the members that endanger the quorum
- * @param preparesReservations whether it raises the feature level for reserved members in advance
  * @param engine the name of the storage engine
  * @param storage how it uses its data directory
  * @param space how much of its volume and heap its data may use
@@ -86,7 +85,6 @@ public record NodeConfig(
         Duration foundingDelay,
         boolean exitsWhenExcluded,
         boolean isStrictReconfig,
-        boolean preparesReservations,
         String engine,
         StorageOptions storage,
         SpaceLimits space,
@@ -153,7 +151,6 @@ public record NodeConfig(
                             settings, formation, topology.self().peer(), exposesPeers),
                     settings.cluster().exitWhenExcluded(),
                     settings.cluster().strictReconfigCheck(),
-                    settings.cluster().prepareReservations(),
                     settings.engine().strip().toLowerCase(Locale.ROOT),
                     storage,
                     space(settings, storage),

@@ -562,14 +562,6 @@ public interface NodeSettings {
         boolean exitWhenExcluded();
 
         /**
-         * Whether the node raises the cluster's feature level in advance, so that you can add a member before it
-         * starts, even while another member is down. {@code paxoskv etcd} sets {@code true}.
-         */
-        @WithDefault("false")
-        @WithConverter(StrictBoolean.class)
-        boolean prepareReservations();
-
-        /**
          * The peer addresses of up to 64 nodes that this node asks for an existing cluster, such as
          * {@code host-a:3000,host-b:3000}.
          *

@@ -26,6 +26,9 @@ public final class SettingSources {
     /** Without these, a node would use another directory, or found a cluster alone. */
     private static final Set<String> NEVER_EMPTY = Set.of("name", "cluster-file", "cluster.members");
 
+    /** What this name asked for always happens, so it must not stop a node as an unknown name does. */
+    static final String ALWAYS_ON = "cluster.prepare-reservations";
+
     private SettingSources() {}
 
     /** Returns the value of a property that stands for this text, without the expansion of {@code ${NAME}} and {@code $$}. */
@@ -58,11 +61,15 @@ public final class SettingSources {
             config = sources.addDiscoveredConverters()
                     .withInterceptors(new WithoutFinalSpace())
                     .withMapping(NodeSettings.class)
+                    .withMappingIgnore(SettingNames.PREFIX + ALWAYS_ON)
                     .build();
         } catch (ConfigValidationException invalid) {
             throw new ConfigException(SettingErrors.of(invalid));
         }
         SettingProblems problems = new SettingProblems(warnings);
+        given(config, ALWAYS_ON)
+                .ifPresent(_ -> problems.warn(SettingNames.PREFIX + ALWAYS_ON
+                        + " is not needed, because every cluster raises its feature level: remove it"));
         for (ConfigSource source : config.getConfigSources()) {
             PropertyKeys.check(source, name -> given(config, name).isPresent(), problems);
         }

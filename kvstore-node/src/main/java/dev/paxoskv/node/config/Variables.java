@@ -77,7 +77,9 @@ public final class Variables {
     private static final Pattern SERVICE_URL = Pattern.compile("(tcp|udp|sctp)://.*");
 
     private static final Set<String> KNOWN = Stream.concat(
-                    SettingNames.ALL.stream().map(SettingNames::variable), OF_TOOLS.stream())
+                    Stream.concat(SettingNames.ALL.stream(), Stream.of(SettingSources.ALWAYS_ON))
+                            .map(SettingNames::variable),
+                    OF_TOOLS.stream())
             .collect(Collectors.toUnmodifiableSet());
 
     private Variables() {}

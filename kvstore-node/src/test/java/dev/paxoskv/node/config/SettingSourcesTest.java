@@ -61,6 +61,16 @@ class SettingSourcesTest {
     }
 
     @Test
+    void preparingReservationsGetsAWarningWhileAnUnknownNameStopsTheNode() {
+        expanded(Map.of("paxoskv.cluster.prepare-reservations", "true"));
+        config("CLUSTER_PREPARE_RESERVATIONS=true");
+        assertThat(warnings).hasSize(2).allMatch(warning -> warning.contains("prepare-reservations is not needed"));
+
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> expanded(Map.of("paxoskv.cluster.prepare", "true")));
+    }
+
+    @Test
     void aVariableInAValueMustBeSet() {
         assertThat(expanded(Map.of("paxoskv.name", "${pod}", "pod", "a")).name())
                 .isEqualTo("a");

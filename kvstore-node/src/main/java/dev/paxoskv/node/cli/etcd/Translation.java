@@ -45,7 +45,6 @@ final class Translation {
         ClusterFlags.translate(flags, settings, resolver, warnings);
         SecurityFlags.translate(flags, settings, warnings);
         settings.setDefault("cluster.exit-when-excluded", true);
-        settings.setDefault("cluster.prepare-reservations", true);
         settings.setDefault("storage.shared-directory", true);
         flags.given("grpc-keepalive-min-time").ifPresent(time -> pingInterval(time, settings));
         timing(flags, settings);

@@ -40,7 +40,6 @@ class TranslationTest {
         assertThat(config.retention()).isZero();
         assertThat(config.maxRevisions()).isZero();
         assertThat(config.isStrictReconfig()).isTrue();
-        assertThat(config.preparesReservations()).isTrue();
         assertThat(config.storage().sharesDirectory()).isTrue();
         assertThat(config.hasGateway()).isTrue();
         assertThat(config.foundingDelay()).isZero();
