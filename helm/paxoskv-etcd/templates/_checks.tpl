@@ -97,7 +97,7 @@
   {{- $overlap := ne (len $both) (len (uniq $both)) -}}
   {{- range $copy := list $this $other -}}
     {{- if and (gt (len $copy.names) 1) (or $overlap (eq $this.size $other.size)) -}}
-      {{- fail (printf "%s and %s could select each other's pods: set nameOverride of %s to etcd if release 0.4 installed it, or else to paxoskv-etcd. See %s#labels" $this.fullname $other.fullname $copy.fullname $manual) -}}
+      {{- fail (printf "%s and %s could select each other's pods: set nameOverride of %s to etcd if its pods already have that name label, or else to paxoskv-etcd. See %s#labels" $this.fullname $other.fullname $copy.fullname $manual) -}}
     {{- end -}}
   {{- end -}}
   {{- if $overlap -}}

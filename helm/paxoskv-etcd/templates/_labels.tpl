@@ -1,6 +1,6 @@
 {{/*
 The labels that tell the members from other pods. The selector of a StatefulSet cannot change, and `helm template` and
-Argo CD cannot look it up, so the labels differ from those of release 0.4 only where another etcd is likely.
+Argo CD cannot look it up, so the name label differs from that of installed members, etcd, only where another etcd is likely.
 */}}
 
 {{/* Whether another etcd is likely: a dependency with Bitnami's name label has given up Bitnami's names of objects. */}}

@@ -60,12 +60,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- end -}}
 {{- end -}}
 
-{{/* replicas is a deprecated alias. It wins, because replicaCount has a default. */}}
-{{- define "paxoskv-operator.replicas" -}}
-{{- default .Values.replicaCount .Values.replicas -}}
-{{- end -}}
-
-{{/* A plain name stands for an object with this name. */}}
+{{/* The global list can also have plain names. */}}
 {{- define "paxoskv-operator.pullSecrets" -}}
 {{- with concat .Values.imagePullSecrets (default list (dig "imagePullSecrets" list .Values.global)) -}}
 imagePullSecrets:

@@ -6,7 +6,7 @@ metadata:
   labels:
     {{- include "paxoskv-operator.labels" . | nindent 4 }}
 spec:
-  replicas: {{ include "paxoskv-operator.replicas" . }}
+  replicas: {{ .Values.replicaCount }}
   selector:
     matchLabels:
       {{- include "paxoskv-operator.deploymentSelector" . | nindent 6 }}

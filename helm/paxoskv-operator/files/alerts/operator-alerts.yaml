@@ -82,7 +82,7 @@ spec:
             severity: info
           annotations:
             summary: PaxosKV cluster {{ $labels.cluster }} has been paused for a day
-            description: The operator does not change or repair {{ $labels.cluster_namespace }}/{{ $labels.cluster }} until the annotation paxoskv.dev/paused is removed.
+            description: The operator does not change or repair {{ $labels.cluster_namespace }}/{{ $labels.cluster }} while its condition Paused is true.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvclusterpaused
         - alert: PaxosKVBackupFailed
           # The first failure creates the series, so increase() does not count it.

@@ -2030,9 +2030,6 @@ spec:
               recovery:
                 description: The latest recovery.
                 properties:
-                  done:
-                    description: "Deprecated: use phase. Whether the phase is Completed."
-                    type: boolean
                   newClusterId:
                     description: The id of the new cluster.
                     type: string

@@ -1,9 +1,10 @@
 # Invalid values, and a part of the expected error message.
 - {values: "replica: 2", error: replica}
-- {values: "replicas: 0", error: replicas}
+- {values: "replicas: 2", error: replicas}
 - {values: "replicaCount: 0", error: replicaCount}
 - {values: "replicaCount: two", error: replicaCount}
-- {values: "imagePullSecrets: [Not_A_Name]", error: imagePullSecrets}
+- {values: "imagePullSecrets: [registry]", error: imagePullSecrets}
+- {values: "imagePullSecrets: [{name: Not_A_Name}]", error: imagePullSecrets}
 - {values: "image: {version: 1}", error: version}
 - {values: "image: {digest: latest}", error: digest}
 - {values: "image: {tag: 'a b'}", error: tag}

@@ -72,7 +72,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -226,11 +225,21 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster>, Cle
 
     private UpdateControl<PaxosKVCluster> manage(PaxosKVCluster cluster, Context<PaxosKVCluster> context) {
         ClusterObjects cached = new CachedObjects(cluster, context);
-        SpecReading.Rejection rejection = SpecReading.check(cluster);
+        SpecReading.Rejection rejection =
+                SpecReading.unsupported(cluster, cached).orElseGet(() -> SpecReading.check(cluster));
+        return manage(cluster, rejection, cached, context);
+    }
+
+    private UpdateControl<PaxosKVCluster> manage(
+            PaxosKVCluster cluster,
+            SpecReading.@Nullable Rejection rejection,
+            ClusterObjects cached,
+            Context<PaxosKVCluster> context) {
         MemberOptions current = options(cached);
         List<MemberOptions> pods = optionsOfPods(cached);
         List<TlsStage> stages = pods.stream().map(MemberOptions::tls).toList();
-        TlsState tls = certificates.keep(cluster, rejection != null, current, stages, isPaused(cluster));
+        TlsState tls =
+                certificates.keep(cluster, rejection != null, current, stages, SpecReading.isPaused(cluster, rejection));
         LoginPolicy policy = LoginPolicy.of(cluster, rejection != null, tls.mode(), current, pods);
         SpecReading spec = SpecReading.of(
                 cluster, rejection, attempts.setbacks(cluster, clock.instant()), tls.desired(), clock.instant());
@@ -239,6 +248,10 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster>, Cle
         if (action.mutates()) {
             seen = observer.observe(cluster, spec.intent(), tls.trust(), new LiveObjects(cluster, client));
             action = planner.decide(seen.observation());
+        }
+        Optional<SpecReading.Rejection> unsupported = SpecReading.unsupported(cluster, seen);
+        if (unsupported.isPresent() && !spec.isUnsupported()) {
+            return manage(cluster, unsupported.get(), cached, context);
         }
         PodDefaults ofCluster = MemberPod.defaults(cluster, defaults, () -> podOf(cached));
         boolean applies = !spec.intent().paused() && (spec.rejection() == null || action.mutates());
@@ -335,12 +348,6 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster>, Cle
 
     private static boolean isAtRest(SpecReading spec) {
         return spec.intent().paused() || spec.intent().hibernate() || spec.rejection() != null;
-    }
-
-    private static boolean isPaused(PaxosKVCluster cluster) {
-        Map<String, String> annotations =
-                Objects.requireNonNullElse(cluster.getMetadata().getAnnotations(), Map.of());
-        return "true".equals(annotations.get(PaxosKVCluster.PAUSED));
     }
 
     /** Null if the cluster has neither a StatefulSet nor pods. */

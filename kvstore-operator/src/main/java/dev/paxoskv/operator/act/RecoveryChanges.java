@@ -110,7 +110,7 @@ final class RecoveryChanges {
 
     /**
      * Lets the job ask the old members, and fail if one answers. Their names do not resolve while they have no pods, which the
-     * planner has observed. These are variables, because older images would reject options.
+     * planner has observed.
      */
     private Access replacing(String oldClusterId, ClusterObservation seen) {
         Access access = Access.NONE.withVariable(REPLACES, oldClusterId).withVariable("PAXOSKV_ASSUME_STOPPED", "true");

@@ -94,7 +94,6 @@ final class RestoreChanges {
                 member.resources(),
                 command,
                 mounts,
-                // not an option, which older images would reject
                 store.access().withVariable("PAXOSKV_RESULT_FILE", CommandJob.RESULT_FILE),
                 null,
                 CommandJob.KEPT_SECONDS,

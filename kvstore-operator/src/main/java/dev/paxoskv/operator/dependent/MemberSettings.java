@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that {@code spec.config} can have, as listed in {@code member-settings.txt}. A key becomes an environment
@@ -41,7 +42,10 @@ public final class MemberSettings {
             .lines()
             .filter(line -> !line.startsWith("#"))
             .map(line -> line.split(" +", -1))
-            .map(row -> new Setting(row[0], row[1], Reader.valueOf(row[2].toUpperCase(Locale.ROOT))))
+            .map(row -> new Setting(
+                    row[0],
+                    row.length > 2 ? row[1] : null,
+                    Reader.valueOf(row[row.length - 1].toUpperCase(Locale.ROOT))))
             .collect(Collectors.toUnmodifiableMap(setting -> variable(setting.name()), setting -> setting));
 
     /** What reads a variable in the pod of a member. */
@@ -49,15 +53,27 @@ public final class MemberSettings {
         NODE,
         LAUNCHER,
         /** The commands that users run in the container. */
-        COMMANDS
+        COMMANDS,
+        /** Only the nodes before the release that removed the setting. */
+        REMOVED
     }
 
     /**
      * A known key.
      *
-     * @param release the release that added it, such as {@code 0.1-b} or {@code 0.3}
+     * @param release the minor version that added or removed it; null if all supported versions have it
      */
-    public record Setting(String name, String release, Reader reader) {}
+    public record Setting(String name, @Nullable String release, Reader reader) {
+
+        /** Whether members of this version do not have the setting yet. */
+        public boolean isAddedAfter(String version) {
+            return reader != Reader.REMOVED && release != null && isBefore(version, release);
+        }
+
+        private boolean isRemovedIn(String version) {
+            return reader == Reader.REMOVED && release != null && !isBefore(version, release);
+        }
+    }
 
     private MemberSettings() {}
 
@@ -71,6 +87,15 @@ public final class MemberSettings {
         Set<String> referenced = referenced(spec);
         return given(spec).keySet().stream()
                 .filter(key -> find(key).isEmpty() && !referenced.contains(variable(key)))
+                .toList();
+    }
+
+    /** The keys that are not settings in the version of the spec, but in an earlier one, sorted. */
+    public static List<String> removed(PaxosKVClusterSpec spec) {
+        return given(spec).keySet().stream()
+                .filter(key -> find(key)
+                        .filter(setting -> setting.isRemovedIn(spec.version()))
+                        .isPresent())
                 .toList();
     }
 
@@ -118,12 +143,17 @@ public final class MemberSettings {
 
     /** Whether the spec has a newer version than the operator, so that its members may have more settings. */
     public static boolean isNewer(PaxosKVClusterSpec spec) {
-        return Arrays.compare(numbers(spec.version()), numbers(OWN_VERSION)) > 0;
+        return isBefore(OWN_VERSION, spec.version());
+    }
+
+    private static boolean isBefore(String version, String other) {
+        return Arrays.compare(numbers(version), numbers(other)) < 0;
     }
 
     /** The part of {@code spec.config} that the members get, sorted and modifiable. */
     static Map<String, String> passed(PaxosKVClusterSpec spec) {
         Map<String, String> config = given(spec);
+        removed(spec).forEach(config::remove);
         if (!isNewer(spec)) {
             unknown(spec).forEach(config::remove);
         }
@@ -133,9 +163,9 @@ public final class MemberSettings {
     /** The setting that a key probably means: one with a typing error, one without its group, or else the most similar. */
     public static String nearest(String key) {
         String typed = variable(key.replaceFirst("^paxoskv[.-]", ""));
-        List<String> candidates = BY_VARIABLE.keySet().stream()
-                .filter(known -> Objects.requireNonNull(BY_VARIABLE.get(known)).reader() != Reader.COMMANDS)
-                .map(known -> known.substring(PREFIX.length()))
+        List<String> candidates = BY_VARIABLE.values().stream()
+                .filter(known -> known.reader() == Reader.NODE || known.reader() == Reader.LAUNCHER)
+                .map(known -> normalize(known.name()))
                 .sorted()
                 .toList();
         String name = typed.substring(PREFIX.length());

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
  * as started if it listens.
  */
 final class StartupProbe {
-    /** The launcher creates this file, and the node writes a line to it when it is ready. Older images do neither. */
+    /** The launcher creates this file, and the node writes a line to it when it is ready. */
     static final String READY_FILE = "/tmp/ready";
 
     private static final int WAIT_SECONDS = 60;

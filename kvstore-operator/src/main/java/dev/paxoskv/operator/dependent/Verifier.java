@@ -23,7 +23,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
@@ -41,7 +40,6 @@ public final class Verifier {
 
     private static final String COMPONENT = "verify";
     private static final long TIMEOUT_SECONDS = 24 * 3600;
-    private static final int FORBIDDEN = 403;
 
     private final KubernetesClient client;
     private final Applier applier;
@@ -118,18 +116,12 @@ public final class Verifier {
         boolean _ = applier.apply(cluster, find(cluster).orElse(null), desired);
     }
 
-    /** Deletes the CronJob and its jobs. An operator with the roles of an older release has created none. */
+    /** Deletes the CronJob and its jobs. */
     public void delete(PaxosKVCluster cluster) {
-        try {
-            find(cluster)
-                    .ifPresent(found -> client.resource(found)
-                            .withPropagationPolicy(DeletionPropagation.BACKGROUND)
-                            .delete());
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != FORBIDDEN) {
-                throw e;
-            }
-        }
+        find(cluster)
+                .ifPresent(found -> client.resource(found)
+                        .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+                        .delete());
     }
 
     /** The jobs for this archive, and not for an earlier destination or cluster id. The latest is first. */

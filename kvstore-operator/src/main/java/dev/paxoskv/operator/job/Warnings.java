@@ -21,7 +21,7 @@ public final class Warnings {
 
     private Warnings() {}
 
-    /** Quotes the latest warning about an object. A failure, as with the roles of an older release, is reported in its place. */
+    /** Quotes the latest warning about an object. If the events cannot be read, says so instead. */
     public static Optional<String> latest(KubernetesClient client, HasMetadata object) {
         try {
             return client

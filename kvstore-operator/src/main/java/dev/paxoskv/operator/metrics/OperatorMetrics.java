@@ -47,6 +47,7 @@ public final class OperatorMetrics implements Metrics {
 
     private static final String PREFIX = "paxoskv.operator.";
     private static final String LATEST_RESTORABLE = "archive.latest.restorable.timestamp";
+    private static final String LAST_SUCCESS = "schedule.last.success.timestamp";
 
     /** Bucket limits for the duration of a reconciliation, which mostly waits for responses. */
     private static final Duration[] BUCKETS = {
@@ -74,16 +75,9 @@ public final class OperatorMetrics implements Metrics {
     @Inject
     public OperatorMetrics(MeterRegistry meters) {
         this.meters = meters;
-        Gauge.builder(PREFIX + "is.leader", acting, OperatorMetrics::number)
+        Gauge.builder(PREFIX + "is.leader", acting, value -> value.get() ? 1 : 0)
                 .description("1 for the active operator, 0 for one that waits for the Lease")
                 .register(meters);
-        Gauge.builder(PREFIX + "acting", acting, OperatorMetrics::number)
-                .description("Deprecated: use paxoskv_operator_is_leader")
-                .register(meters);
-    }
-
-    private static double number(AtomicBoolean value) {
-        return value.get() ? 1 : 0;
     }
 
     /** Sets whether this operator is the active one. */
@@ -235,30 +229,14 @@ public final class OperatorMetrics implements Metrics {
      * @param lastSuccess when this backup was complete; null before the first one
      */
     public void schedule(ResourceID schedule, String created, @Nullable String lastSuccess) {
-        setTime(
-                schedule,
-                "schedule.last.success.timestamp",
-                "Time of the latest successful backup of the schedule, in seconds since 1970. Before the first one,"
-                        + " the time when the schedule was created",
-                lastSuccess == null ? created : lastSuccess);
-        if (lastSuccess != null) {
-            setTime(
-                    schedule,
-                    "schedule.last.success",
-                    "Deprecated: use paxoskv_operator_schedule_last_success_timestamp_seconds. This metric exists"
-                            + " only after the first successful backup",
-                    lastSuccess);
-        }
-    }
-
-    private void setTime(ResourceID schedule, String name, String description, String time) {
         Tags tags = Tags.of("schedule_namespace", schedule.getNamespace().orElse(""), "schedule", schedule.getName());
         set(
                 new Owner(SCHEDULES, schedule),
-                name,
-                Instant.parse(time).getEpochSecond(),
-                value -> Gauge.builder(PREFIX + name, value, AtomicLong::doubleValue)
-                        .description(description)
+                LAST_SUCCESS,
+                Instant.parse(lastSuccess == null ? created : lastSuccess).getEpochSecond(),
+                value -> Gauge.builder(PREFIX + LAST_SUCCESS, value, AtomicLong::doubleValue)
+                        .description("Time of the latest successful backup of the schedule, in seconds since 1970."
+                                + " Before the first one, the time when the schedule was created")
                         .baseUnit("seconds")
                         .tags(tags)
                         .register(meters));

@@ -32,12 +32,7 @@ final class NodeViews {
 
     /** Why a node is out; null if it is not. */
     static @Nullable Exclusion exclusion(AdminWire.Status status) {
-        if (status.ready()) {
-            return null;
-        }
-        return status.excluded() == null && status.detailCode() == null
-                ? OldSentences.exclusion(status.detail(), "member " + status.memberId())
-                : Exclusion.of(status.excluded());
+        return status.ready() ? null : Exclusion.of(status.excluded());
     }
 
     static Membership membership(String cluster, Cluster answer) {

@@ -6,7 +6,7 @@ import dev.paxoskv.client.internal.wire.CommandWire;
 final class RestoreResult {
     private RestoreResult() {}
 
-    /** Returns what was restored, in words. Empty if the message does not say, as that of an older image. */
+    /** Returns what was restored, in words. Empty if the message does not say. */
     static String describe(String message) {
         return CommandWire.parse(message, CommandWire.Founded.class)
                 .map(CommandWire.Founded::source)

@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.observe;
 
+import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.operator.Names;
 import dev.paxoskv.operator.api.v1alpha1.FollowSpec;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
@@ -22,6 +23,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,29 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
      * @param reason one word, for programs
      * @param text what to do, for users
      */
-    public record Rejection(String reason, String text) {}
+    public record Rejection(String reason, String text) {
+
+        /** The reason for a cluster that is too old for the operator. */
+        public static final String UNSUPPORTED = "UnsupportedVersion";
+    }
+
+    /** Whether the cluster is too old for the operator, which then treats it as paused. */
+    public boolean isUnsupported() {
+        return isUnsupported(rejection);
+    }
+
+    private static boolean isUnsupported(@Nullable Rejection rejection) {
+        return rejection != null && rejection.reason().equals(Rejection.UNSUPPORTED);
+    }
+
+    /** Whether the operator must change nothing, because of the annotation or an unsupported version. */
+    public static boolean isPaused(PaxosKVCluster cluster, @Nullable Rejection rejection) {
+        return isUnsupported(rejection) || "true".equals(annotations(cluster).get(PaxosKVCluster.PAUSED));
+    }
+
+    private static Map<String, String> annotations(PaxosKVCluster cluster) {
+        return Objects.requireNonNullElse(cluster.getMetadata().getAnnotations(), Map.of());
+    }
 
     /**
      * Reads a resource.
@@ -57,22 +81,20 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
      */
     public static SpecReading of(
             PaxosKVCluster cluster, @Nullable Rejection rejection, Setbacks setbacks, TlsStage tls, Instant now) {
-        return new SpecReading(intent(cluster, setbacks, rejection != null, tls, now), rejection);
+        return new SpecReading(intent(cluster, setbacks, rejection, tls, now), rejection);
     }
 
     private static Intent intent(
-            PaxosKVCluster cluster, Setbacks setbacks, boolean rejected, TlsStage tls, Instant now) {
+            PaxosKVCluster cluster, Setbacks setbacks, @Nullable Rejection rejection, TlsStage tls, Instant now) {
         PaxosKVClusterSpec spec = cluster.getSpec();
-        Map<String, String> annotations =
-                Objects.requireNonNullElse(cluster.getMetadata().getAnnotations(), Map.of());
         UpdateStrategySpec strategy = spec.updateStrategy();
         RecoverySpec recovery = spec.recovery();
         return new Intent(
                 cluster.getMetadata().getName(),
                 Objects.requireNonNullElse(spec.replicas(), DEFAULT_REPLICAS),
-                "true".equals(annotations.get(PaxosKVCluster.PAUSED)),
+                isPaused(cluster, rejection),
                 Boolean.TRUE.equals(spec.hibernate()),
-                rejected,
+                rejection != null,
                 spec.storage().deletionPolicy() == StorageSpec.DeletionPolicy.Delete,
                 strategy == null || strategy.type() != UpdateStrategySpec.Type.Manual,
                 new Quantity(spec.storage().size()).getNumericalAmount().longValue(),
@@ -83,7 +105,7 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
                                 || spec.bootstrap().archive() != null
                                 || spec.bootstrap().follow() != null),
                 tls,
-                annotations.get(PaxosKVCluster.REPLACE),
+                annotations(cluster).get(PaxosKVCluster.REPLACE),
                 recovery == null ? null : recovery(cluster.getMetadata().getName(), recovery, now));
     }
 
@@ -104,6 +126,38 @@ public record SpecReading(Intent intent, @Nullable Rejection rejection) {
         } catch (DateTimeParseException e) {
             return false;
         }
+    }
+
+    /**
+     * Rejects a cluster that is too old for the operator, as far as its resource tells. Once its members have stopped, only
+     * the version with which they will start counts.
+     */
+    public static Optional<Rejection> unsupported(PaxosKVCluster cluster, ClusterObjects objects) {
+        boolean stopped = objects.pods().isEmpty()
+                && objects.set().filter(set -> set.getSpec().getReplicas() > 0).isEmpty();
+        String last = cluster.getStatus() == null ? null : cluster.getStatus().version();
+        String wanted = cluster.getSpec().version();
+        if (last != null && !VersionSkew.isUnsupported(last)) {
+            return Optional.empty(); // an older version in the spec is a skew, which stops no repair
+        }
+        return unsupported(cluster, Stream.of(last == null || stopped ? wanted : last));
+    }
+
+    /** Rejects a cluster of which a member reports a version that is too old. A restored resource has no status to say so. */
+    public static Optional<Rejection> unsupported(PaxosKVCluster cluster, Observed seen) {
+        return unsupported(cluster, seen.statuses().values().stream().map(AdminWire.Status::version));
+    }
+
+    private static Optional<Rejection> unsupported(PaxosKVCluster cluster, Stream<String> versions) {
+        return versions.filter(VersionSkew::isUnsupported)
+                .sorted()
+                .findFirst()
+                .map(version -> VersionSkew.unsupported(cluster, version));
+    }
+
+    /** The version that the status keeps while no member answers. An unsupported one ends when its members have stopped. */
+    public @Nullable String lastVersion(PaxosKVClusterStatus old) {
+        return VersionSkew.isUnsupported(old.version()) && !isUnsupported() ? null : old.version();
     }
 
     /** Why the spec is rejected; null if it is accepted. A reconciliation checks this before it changes anything. */

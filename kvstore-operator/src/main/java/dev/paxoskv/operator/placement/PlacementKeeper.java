@@ -91,8 +91,6 @@ public final class PlacementKeeper {
         if (status == null || address == null || !status.ready() || wanted.equals(status.placement())) {
             return Reply.DONE;
         }
-        return status.placement() == null
-                ? Reply.rejected("it is too old: set spec.version to 0.2.x")
-                : admin.place(address, status.memberId(), wanted);
+        return admin.place(address, status.memberId(), wanted);
     }
 }

@@ -19,7 +19,7 @@ final class Lifecycle {
 
     static Optional<Action> paused(ClusterState now) {
         return now.intent().paused()
-                ? ClusterState.waitFor(Why.PAUSED, "the annotation paxoskv.dev/paused is set")
+                ? ClusterState.waitFor(Why.PAUSED, "the operator changes nothing: see the condition Paused")
                 : Optional.empty();
     }
 

@@ -64,7 +64,7 @@ final class VolumeComparison {
 
     /**
      * Why the member would be out after a start. Its claim knows more than its job: only a running node can tell whether a
-     * majority confirms its data, and the jobs of older images report no rollback.
+     * majority confirms its data.
      */
     private Optional<Exclusion> exclusion(int ordinal, VolumeContent content) {
         return content.rolledBack()

@@ -120,6 +120,7 @@ public final class Conditions {
         boolean atRest = found.action() instanceof Action.Idle
                 || (found.action() instanceof Action.Wait wait && wait.why() == Why.PAUSED && isUpToDate());
         return atRest
+                && !found.spec().isUnsupported()
                 && !found.hasNewSet()
                 && found.trouble() == null
                 && found.tls().problem() == null
@@ -302,6 +303,9 @@ public final class Conditions {
     }
 
     private Condition paused() {
+        if (found.spec().isUnsupported()) {
+            return condition("Paused", true, Rejection.UNSUPPORTED, "see the condition SpecAccepted");
+        }
         boolean paused = seen.intent().paused();
         return condition(
                 "Paused",
@@ -317,7 +321,7 @@ public final class Conditions {
         }
         Optional<String> ignored = IgnoredFields.warning(found);
         String more = ignored.map(text -> "; " + text).orElse("");
-        return OldMembers.warning(
+        return NewerSettings.warning(
                         found.cluster().getSpec(), found.seen().statuses().values())
                 .map(text -> condition("SpecAccepted", true, "MembersTooOld", text + more))
                 .or(() -> problems.largerVolumes()

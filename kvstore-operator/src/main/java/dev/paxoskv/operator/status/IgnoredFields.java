@@ -103,6 +103,9 @@ public final class IgnoredFields {
                     : "the nearest setting is " + MemberSettings.nearest(shorten(key));
             add("spec.config." + key, effect + " (" + advice + ")");
         }
+        for (String key : MemberSettings.removed(spec)) {
+            add("spec.config." + key, "is ignored, because spec.version does not have this setting");
+        }
         sorted(spec.config()).keySet().stream()
                 .filter(key -> MemberSettings.find(key)
                         .filter(setting -> setting.reader() == MemberSettings.Reader.COMMANDS)

@@ -55,7 +55,7 @@ public final class StatusBuilder {
         ClusterObservation seen = found.seen().observation();
         Membership membership = seen.membership();
         List<MemberStatus> members = members(found, old);
-        Long generation = seen.intent().paused()
+        Long generation = seen.intent().paused() && !found.spec().isUnsupported()
                 ? old.observedGeneration()
                 : found.cluster().getMetadata().getGeneration();
         Instant now = clock.instant();
@@ -70,7 +70,7 @@ public final class StatusBuilder {
                 (int) members.stream().filter(MemberStatus::ready).count(),
                 Names.CLUSTER + "=" + found.cluster().getMetadata().getName(),
                 leader(found),
-                oldestVersion(found).orElse(old.version()),
+                oldestVersion(found).orElse(found.spec().lastVersion(old)),
                 members,
                 tls(found),
                 loginByDefault(found),
@@ -152,14 +152,14 @@ public final class StatusBuilder {
         return switch (found.action()) {
             case Action.RecordRecovery begun
             when found.outcome().newId() != null ->
-                RecoveryStatus.of(
+                new RecoveryStatus(
                         Phase.Comparing,
                         null,
                         begun.oldClusterId(),
                         Objects.requireNonNull(found.outcome().newId()));
             case Action.AdvanceRecovery next
             when old.recovery() != null ->
-                RecoveryStatus.of(
+                new RecoveryStatus(
                         phase(next),
                         next.survivor() < 0
                                 ? null

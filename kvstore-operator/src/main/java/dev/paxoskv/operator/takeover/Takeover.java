@@ -149,7 +149,7 @@ public record Takeover(
         }
         if (members.paused()) {
             return Optional.of(unchanged(
-                    Reason.TakeoverBlocked, "remove the annotation " + PaxosKVCluster.PAUSED + " to continue"));
+                    Reason.TakeoverBlocked, "the operator changes nothing: see the condition Paused"));
         }
         perform(step, rendered, jobs);
         return Optional.empty();

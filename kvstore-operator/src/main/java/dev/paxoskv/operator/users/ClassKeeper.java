@@ -29,7 +29,7 @@ public final class ClassKeeper {
     public Reply keep(List<ClassSpec> spec, NodeAddress member) {
         List<ClassRule> present = admin.classes(member).orElse(null);
         if (present == null) {
-            return Reply.rejected("cannot read the classes of the cluster: the member does not answer, or is too old");
+            return Reply.rejected("cannot read the classes of the cluster: the member does not answer");
         }
         Reply firstFailure = Reply.DONE;
         for (ClassSpec each : spec) {

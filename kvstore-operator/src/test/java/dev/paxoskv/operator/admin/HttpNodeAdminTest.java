@@ -82,7 +82,7 @@ class HttpNodeAdminTest {
     void readsStatusOfEmptyNode() {
         answers.put("GET /api/v1/admin/status", new Answer(200, """
             {"state":"waiting","member_id":"%s","name":"demo-0","cluster_id":null,"ready":false,
-             "applied_index":"0","members":[],"version":"0.1.0"}\
+             "applied_index":"0","members":[],"version":"1.0.0"}\
             """.formatted(A)));
         assertThat(admin.statuses(List.of(HOST))).hasEntrySatisfying(HOST, status -> {
             assertThat(status.memberId()).isEqualTo(A);
@@ -137,19 +137,6 @@ class HttpNodeAdminTest {
         answers.put("GET /api/v1/cluster?confirmed=true", new Answer(200, cluster()));
         Cluster report = admin.confirmed(HOST).orElseThrow();
         assertThat(report.leader()).isEqualTo(new Cluster.Leader(A, "demo-0"));
-        assertThat(report.configuration()).isEqualTo(CONFIGURATION);
-    }
-
-    @Test
-    void readsMembersOfTheFirstRelease() {
-        answers.put("GET /api/v1/admin/status", new Answer(200, """
-            {"member_id":"%s","cluster_id":null,"ready":true,"chosen_slot":"41","applied_slot":"41","feature_level":2,"members":[],"version":"0.1.0"}\
-            """.formatted(A)));
-        assertThat(admin.statuses(List.of(HOST))).containsEntry(HOST, Answers.status(A, null, true, 41, "0.1.0", 2));
-        answers.put(
-                "GET /api/v1/cluster?confirmed=true",
-                new Answer(200, cluster().replace("config_committed", "settled").replace("connected", "heard")));
-        Cluster report = admin.confirmed(HOST).orElseThrow();
         assertThat(report.configuration()).isEqualTo(CONFIGURATION);
     }
 

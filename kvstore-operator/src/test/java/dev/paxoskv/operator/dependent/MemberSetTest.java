@@ -92,14 +92,14 @@ class MemberSetTest {
     private static Map<String, Object> config(String... keys) {
         Map<String, String> config = new TreeMap<>();
         Stream.of(keys).forEach(key -> config.put(key, "9"));
-        return Map.of("version", "0.3.0", "config", config);
+        return Map.of("version", "0.5.0", "config", config);
     }
 
     /** The StatefulSet of release 0.4 for {@code config("alpha", "alpah")}. */
     private static StatefulSet withUnknownKey(int ready) {
         StatefulSet older = render(config("alpha"), null);
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("version", "0.3.0");
+        fields.put("version", "0.5.0");
         fields.put("config", config("alpha", "alpah").get("config"));
         fields.put("tls", true);
         older.getMetadata().setAnnotations(Map.of(Names.RENDERING, "8", Names.POD_SPEC, Applier.digestOf(fields)));

@@ -28,7 +28,7 @@ class MemberSettingsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         config: {compaction.retension: 1h, alpha: '9'}                    | alpha
         config: {compaction-retention: 1h, request.timeout: 9s}           | compaction-retention request.timeout
-        config: {storage.tail-slots: '7', memory-limit: 1Gi, user: u}     | memory-limit storage.tail-slots user
+        config: {storage.tail-bytes: '7', memory-limit: 1Gi, user: u}     | memory-limit storage.tail-bytes user
         config: {quarkus.log.level: DEBUG}                                | ""
         config: {a: x, b: x, member-zone: '$(PAXOSKV_A)'}                 | a member-zone
         config: {a.b: x, member-zone: '${paxoskv.a.b:none}'}              | a.b member-zone
@@ -51,10 +51,20 @@ class MemberSettingsTest {
         assertThat(MemberSettings.flag(spec, "peer-tls.enabled")).contains(value);
     }
 
+    /** Members that have the setting keep it, so that the upgrade of the operator does not restart them. */
+    @ParameterizedTest
+    @CsvSource({"cluster.prepare-reservations", "decompress-bodies", "storage.tail-slots"})
+    void passesARemovedSettingOnlyToVersionsThatHaveIt(String key) {
+        String config = "config: {" + key + ": x}";
+        assertThat(passed("0.5.9", config)).isEqualTo(key);
+        assertThat(passed("0.6.0", config)).isEmpty();
+        assertThat(MemberSettings.nearest(key)).isNotEqualTo(key);
+    }
+
     @Test
     void passesUnknownKeysOnlyToNewerVersions() {
         String config = "config: {future: x}";
-        assertThat(List.of("0.3.9", BuildVersion.VERSION, BuildVersion.VERSION + "-rc.7"))
+        assertThat(List.of("0.5.0", BuildVersion.VERSION, BuildVersion.VERSION + "-rc.7"))
                 .allMatch(version -> passed(version, config).isEmpty());
         assertThat(List.of(BuildVersion.VERSION + "1", "0.100.0", "99999999999999999999.0.0"))
                 .allMatch(version -> passed(version, config).equals("future"));

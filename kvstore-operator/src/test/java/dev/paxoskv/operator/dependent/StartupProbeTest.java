@@ -22,7 +22,7 @@ class StartupProbeTest {
     @ParameterizedTest
     @CsvSource({
         "0FA0, 0A, ready, 0, 0",
-        "0FA0, 0A,      , 0, 0", // an older image
+        "0FA0, 0A,      , 0, 0", // started without the launcher
         "0FA0, 0A, ''   , 0, 60", // still catching up
         "0FA0, 01, ready, 1, 60", // a connection, not a listener
         "1388, 0A, ready, 1, 60"

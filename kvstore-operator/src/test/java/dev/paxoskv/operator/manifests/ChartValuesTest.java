@@ -130,10 +130,8 @@ class ChartValuesTest {
     }
 
     @Test
-    void deprecatedValuesRenderLikeTheirSuccessors() {
-        List<JsonNode> objects = Chart.OPERATOR.template("demo", "shop", "{replicas: 3, imagePullSecrets: [a, b]}");
-        assertThat(objects)
-                .isEqualTo(Chart.OPERATOR.template(
+    void operatorGetsItsReplicasAndPullSecrets() {
+        assertThat(Chart.OPERATOR.template(
                         "demo", "shop", "{replicaCount: 3, imagePullSecrets: [{name: a}, {name: b}]}"))
                 .anyMatch(object -> object.path("kind").asText().equals("PodDisruptionBudget"))
                 .filteredOn(object -> object.path("kind").asText().equals("Deployment"))
@@ -186,7 +184,7 @@ class ChartValuesTest {
         schema.path("properties").properties().forEach(field -> {
             String below = path + "/" + field.getKey();
             JsonNode value = values.path(field.getKey());
-            if (value.isMissingNode() && !field.getValue().path("deprecated").asBoolean()) {
+            if (value.isMissingNode()) {
                 missing.add(below);
             } else {
                 collectMissing(below, field.getValue(), value, missing);

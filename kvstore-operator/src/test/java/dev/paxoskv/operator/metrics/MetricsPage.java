@@ -24,8 +24,7 @@ final class MetricsPage {
     private MetricsPage() {}
 
     static String render(MeterRegistry registry) throws IOException {
-        Set<String> current = new TreeSet<>();
-        Set<String> deprecated = new TreeSet<>();
+        Set<String> rows = new TreeSet<>();
         for (Meter meter : registry.getMeters()) {
             String name = meter.getId().getConventionName(registry.config().namingConvention());
             String help = Objects.requireNonNullElse(meter.getId().getDescription(), "");
@@ -36,11 +35,10 @@ final class MetricsPage {
             String labels = code(meter.getId().getTags().stream().map(Tag::getKey));
             String row = "| `%s` | %s | %s | %s |"
                     .formatted(name, type(meter), labels, help.replaceAll("paxoskv_\\w+", "`$0`"));
-            (help.startsWith("Deprecated") ? deprecated : current).add(row);
+            rows.add(row);
         }
         return Files.readString(Golden.path(TEMPLATE))
-                        .replace("@metrics", String.join("\n", current))
-                        .replace("@deprecated", String.join("\n", deprecated))
+                        .replace("@metrics", String.join("\n", rows))
                         .replace(
                                 "@actions",
                                 code(Changes.names().stream().distinct().sorted()))

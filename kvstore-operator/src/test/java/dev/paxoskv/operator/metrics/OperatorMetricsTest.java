@@ -91,22 +91,20 @@ class OperatorMetricsTest {
     }
 
     @Test
-    void deprecatedTimeOfScheduleExistsOnlyAfterASuccess() {
+    void timeOfScheduleIsItsCreationUntilASuccess() {
         metrics.reconciliationSubmitted(
                 resource(DEMO), null, Map.of(Constants.CONTROLLER_NAME, OperatorMetrics.SCHEDULES));
         metrics.schedule(DEMO, CREATED, null);
         assertThat(gauge("schedule.last.success.timestamp")).isEqualTo(60);
-        assertThat(meters.scrape()).doesNotContain("paxoskv_operator_schedule_last_success_seconds");
         metrics.schedule(DEMO, CREATED, "1970-01-01T00:02:00Z");
         assertThat(gauge("schedule.last.success.timestamp")).isEqualTo(120);
-        assertThat(gauge("schedule.last.success")).isEqualTo(120);
     }
 
     @Test
-    void deprecatedGaugeShowsTheActiveOperator() {
-        assertThat(gauge("acting")).isZero();
+    void gaugeShowsTheActiveOperator() {
+        assertThat(gauge("is.leader")).isZero();
         metrics.setActing(true);
-        assertThat(gauge("acting")).isEqualTo(1);
+        assertThat(gauge("is.leader")).isEqualTo(1);
     }
 
     private double gauge(String name) {

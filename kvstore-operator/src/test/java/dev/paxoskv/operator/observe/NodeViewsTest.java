@@ -63,12 +63,7 @@ class NodeViewsTest {
     @CsvSource({
         "excluded, files_missing, FILES_MISSING",
         "excluded, wiped,",
-        "detail, the data directory of member a was rolled back: it lacks data, ROLLED_BACK",
-        "detail, the data directory of member b was rolled back: it lacks data,",
-        "detail, the data of member a differs from that of member b, DIVERGED",
-        "detail, the data of member b differs from that of member a,",
-        "detail, this node belongs to a second cluster, SECOND_CLUSTER",
-        "detail, member a has the peer address demo-0:3000, OTHER_ADDRESS"
+        "detail, the data directory of member a was rolled back: it lacks data,"
     })
     void readsWhyANodeIsOut(String field, String value, @Nullable Exclusion cause) {
         String json = Serialization.asJson(Map.of("member_id", "a", field, value));

@@ -1,4 +1,4 @@
-/** Tests that the names of all releases still exist. Their lists are in {@code src/test/resources/released}. */
+/** Tests that the names of the last release still exist. Their lists are in {@code src/test/resources/released}. */
 @NullMarked
 package dev.paxoskv.operator.released;
 

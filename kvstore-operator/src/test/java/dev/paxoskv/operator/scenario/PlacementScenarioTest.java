@@ -34,11 +34,11 @@ class PlacementScenarioTest {
                     .create();
             scheduled.add("node-of/demo-" + i + ": " + node(i));
         }
-        world.nodes.knowsPlacements = false;
+        world.nodes.acceptsPlacements = false;
         world.apply(OperatorHarness.THREE + "\nleaderZones: [b, a]\npodTemplate: {annotations: {"
                 + String.join(", ", scheduled) + "}}\n");
         world.until(
-                "old members",
+                "rejected placements",
                 () -> world.isStable(3)
                         && world.has("FaultTolerant", "False", "QuorumInOneZone")
                         && world.has("LeaderZonesApplied", "False", "PrioritiesNotSet"));
@@ -48,7 +48,7 @@ class PlacementScenarioTest {
                 .isEqualTo(zones);
         List<String> pods = world.podUids();
 
-        world.nodes.knowsPlacements = true;
+        world.nodes.acceptsPlacements = true;
         world.until("priorities", () -> world.has("LeaderZonesApplied", "True", "PrioritiesSet"));
         assertThat(world.nodes.placements.values())
                 .containsExactlyInAnyOrder(

@@ -64,7 +64,7 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     /** By the addresses of the pods. */
     final Map<String, Placed> placements = new ConcurrentHashMap<>();
 
-    volatile boolean knowsPlacements = true;
+    volatile boolean acceptsPlacements = true;
 
     /** Whether new nodes fail to start. */
     volatile boolean failing;
@@ -87,6 +87,11 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
     @Override
     public NodeAdmin admin() {
         return this;
+    }
+
+    /** Lets all nodes report this version until they restart. */
+    synchronized void report(String version) {
+        versions.replaceAll((_, _) -> version);
     }
 
     @Override
@@ -157,6 +162,9 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
 
     @Override
     public Reply place(NodeAddress node, String memberId, Placed placement) {
+        if (!acceptsPlacements) {
+            return Reply.rejected("the placement was rejected");
+        }
         placements.put(node.host(), placement);
         return Reply.DONE;
     }
@@ -306,8 +314,8 @@ final class SimulatedNodes implements NodeAdmin, NodeRuntime {
                                 isReady(address.host()),
                                 disk.durable,
                                 Objects.requireNonNullElse(versions.get(disk), ""),
-                                11,
-                                knowsPlacements ? placements.getOrDefault(address.host(), Placed.NOWHERE) : null,
+                                17,
+                                placements.getOrDefault(address.host(), Placed.NOWHERE),
                                 exclusionOf(disk)));
             }
         }

@@ -77,7 +77,7 @@ final class StandingClusters implements AutoCloseable {
             apiVersion: paxoskv.dev/v1alpha1
             kind: PaxosKVCluster
             metadata: {name: %s, namespace: %s}
-            spec: {replicas: 3, version: 0.1.0, storage: {size: 1Gi}}
+            spec: {replicas: 3, version: 1.0.0, storage: {size: 1Gi}}
             """.formatted(name(cluster), namespace))
                 .inNamespace(namespace)
                 .create();
@@ -168,7 +168,7 @@ final class StandingClusters implements AutoCloseable {
                         .withNewSpec()
                         .addNewContainer()
                         .withName("paxoskv")
-                        .withImage("example.org/paxoskv:0.1.0")
+                        .withImage("example.org/paxoskv:1.0.0")
                         .endContainer()
                         .endSpec()
                         .withStatus(new PodStatusBuilder()
@@ -210,7 +210,7 @@ final class StandingClusters implements AutoCloseable {
     private static String status(int cluster, int ordinal) {
         return """
             {"state":"serving","member_id":"%s","name":"%s-%d","cluster_id":"%s","ready":true,
-             "applied_index":"100","members":[],"version":"0.1.0"}\
+             "applied_index":"100","members":[],"version":"1.0.0"}\
             """.formatted(memberId(cluster, ordinal), name(cluster), ordinal, clusterId(cluster));
     }
 

@@ -149,7 +149,7 @@ class ConditionsTest {
         sample.quorum = false;
         sample.statuses.put(
                 0,
-                CommandWire.parse("{\"detail\":\"the volume of this node is full\"}", AdminWire.Status.class)
+                CommandWire.parse("{\"detail_code\":\"volume_full\"}", AdminWire.Status.class)
                         .orElseThrow());
         assertThat(degraded(sample).getReason()).isEqualTo("VolumeFull");
         assertThat(degraded(sample).getMessage()).contains("data-demo-0", "spec.storage.size");
@@ -158,11 +158,8 @@ class ConditionsTest {
     @Test
     void codeOfAFullVolumeCountsWhateverItsSentenceSays() {
         Sample sample = new Sample(3);
-        sample.reports(1, Map.of("detail", "the volume of this node is full"));
-        Condition ofOldMember = degraded(sample);
-        assertThat(ofOldMember.getReason()).isEqualTo("VolumeFull");
         sample.reports(1, Map.of("detail", "no room is left", "detail_code", "volume_full"));
-        assertThat(degraded(sample)).isEqualTo(ofOldMember);
+        assertThat(degraded(sample).getReason()).isEqualTo("VolumeFull");
         sample.reports(1, Map.of("detail", "no room is left"));
         assertThat(degraded(sample).getReason()).isEqualTo("MemberDown");
         sample.reports(1, Map.of("detail", "the volume of this node is full", "detail_code", "of_a_later_release"));

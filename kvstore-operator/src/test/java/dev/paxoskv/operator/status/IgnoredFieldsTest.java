@@ -91,4 +91,12 @@ class IgnoredFieldsTest {
                 .endsWith("; and 90 more")
                 .hasSizeLessThan(3000);
     }
+
+    @Test
+    void namesARemovedSettingOnceTheVersionLacksIt() {
+        String config = "config: {storage.tail-slots: '7'}";
+        assertThat(warning("0.5.0", Mode.SelfManaged, config)).isEmpty();
+        assertThat(warning("0.6.0", Mode.SelfManaged, config))
+                .isEqualTo("spec.config.storage.tail-slots is ignored, because spec.version does not have this setting");
+    }
 }

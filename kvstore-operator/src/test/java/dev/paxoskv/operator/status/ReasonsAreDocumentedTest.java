@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.operator.archive.ArchiveState;
 import dev.paxoskv.operator.archive.Verification;
+import dev.paxoskv.operator.observe.SpecReading.Rejection;
 import dev.paxoskv.operator.takeover.TakeoverState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,6 +81,7 @@ class ReasonsAreDocumentedTest {
         reasons.add(IgnoredFields.REASON);
         reasons.add(Unreadable.REASON);
         reasons.add(HeldDeletion.REASON);
+        reasons.add(Rejection.UNSUPPORTED);
         Stream.of(Reason.values()).forEach(reason -> reasons.add(reason.name()));
         reasons.addAll(words(WORD, "status/Sentences.java"));
         reasons.addAll(words(WORD, "status/PlacementConditions.java"));

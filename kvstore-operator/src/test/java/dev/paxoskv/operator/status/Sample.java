@@ -109,11 +109,6 @@ final class Sample {
                         .orElseThrow());
     }
 
-    /** A member of a release without codes that receives a snapshot. */
-    void copies(int ordinal, String progress) {
-        reports(ordinal, Map.of("detail", "this member is lagging and copies the state of another member" + progress));
-    }
-
     /** The states of a pod that is not ready. */
     enum State {
         STOPPING,

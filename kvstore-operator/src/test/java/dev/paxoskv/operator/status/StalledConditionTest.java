@@ -190,26 +190,20 @@ class StalledConditionTest {
         Action wait = new Action.Wait(why, "waiting");
         sample.learner = why == Why.CATCHING_UP ? 2 : -1;
         for (int bytes = 0; bytes < 3; bytes++) {
-            sample.copies(2, ": " + bytes + " bytes");
+            sample.reports(2, snapshot(bytes, 0));
             assertThat(afterMinutes(9, wait)).isEmpty();
         }
         assertThat(afterMinutes(2, wait)).startsWith("CatchingUp: the snapshot for demo-2 does not advance: 2 bytes");
-        sample.copies(2, "");
-        assertThat(afterMinutes(60, wait))
-                .as("an older member reports no progress")
-                .isEmpty();
+        sample.reports(2, snapshot(3, 0));
+        assertThat(afterMinutes(9, wait)).isEmpty();
         sample.notReady(1, "old", State.STUCK, null);
         assertThat(afterMinutes(11, wait)).as("another member is down").isNotEmpty();
     }
 
     @Test
-    void codeOfASnapshotCountsWhateverItsSentenceSays() {
-        sample.copies(2, ": 5 bytes received, 0 installed");
-        String ofOldMember = afterMinutes(11, WAIT);
-        assertThat(ofOldMember).startsWith("CatchingUp: the snapshot for demo-2 does not advance: 5 bytes");
-        sample.generation++;
+    void receivedAndInstalledBytesBothCountAsProgress() {
         sample.reports(2, snapshot(5, 0));
-        assertThat(afterMinutes(11, WAIT)).isEqualTo(ofOldMember);
+        assertThat(afterMinutes(11, WAIT)).startsWith("CatchingUp: the snapshot for demo-2 does not advance: 5 bytes");
         sample.reports(2, snapshot(6, 0));
         assertThat(afterMinutes(9, WAIT)).isEmpty();
         sample.reports(2, snapshot(6, 1));
@@ -244,7 +238,9 @@ class StalledConditionTest {
     void rejectedGrowthStallsNoClusterWhoseMemberCatchesUp() {
         sample.setbacks = new Setbacks(Map.of(0, "no"), false);
         assertThat(afterMinutes(11, WAIT)).startsWith("ActionRejected");
-        sample.copies(2, "");
-        assertThat(afterMinutes(11, WAIT)).isEmpty();
+        for (int bytes = 0; bytes < 2; bytes++) {
+            sample.reports(2, snapshot(bytes, 0));
+            assertThat(afterMinutes(9, WAIT)).isEmpty();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.operator.api.v1alpha1;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The status of a recovery from the volume of one member. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonIgnoreProperties("done") // in stored statuses, until the API server prunes it
 public record RecoveryStatus(
         @JsonPropertyDescription("The phase of the recovery.")
         Phase phase,
@@ -17,23 +19,11 @@ public record RecoveryStatus(
         String oldClusterId,
 
         @JsonPropertyDescription("The id of the new cluster.")
-        String newClusterId,
+        String newClusterId) {
 
-        @JsonPropertyDescription("Deprecated: use phase. Whether the phase is Completed.")
-        boolean done) {
-
-    /**
-     * A status of the first release has no phase. Its recovery is never continued, because that stops all members, and the
-     * API server may have pruned {@code done} of a completed one.
-     */
+    /** A stored status may have no phase. Its recovery is never continued, because that stops all members. */
     public RecoveryStatus {
-        phase = Objects.requireNonNullElse(phase, done ? Phase.Completed : Phase.Abandoned);
-        done = phase == Phase.Completed;
-    }
-
-    /** Creates the status of a recovery in this phase. */
-    public static RecoveryStatus of(Phase phase, @Nullable String survivor, String oldClusterId, String newClusterId) {
-        return new RecoveryStatus(phase, survivor, oldClusterId, newClusterId, phase == Phase.Completed);
+        phase = Objects.requireNonNullElse(phase, Phase.Abandoned);
     }
 
     /** The phase of a recovery. */

@@ -2,31 +2,26 @@ package dev.paxoskv.operator.api.v1alpha1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.operator.api.v1alpha1.RecoveryStatus.Phase;
-import java.io.IOException;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the deprecated field {@code done}. */
+/** Tests the statuses that earlier operators have stored. */
 class RecoveryStatusTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @ParameterizedTest
-    @CsvSource({"true, Completed", "false, Abandoned"})
-    void readsStatusWithoutPhase(boolean done, Phase phase) throws IOException {
-        String status = """
-            {"survivor":"demo-1","oldClusterId":"a","newClusterId":"b","done":%s}""".formatted(done);
-        assertThat(JSON.readValue(status, RecoveryStatus.class))
-                .isEqualTo(RecoveryStatus.of(phase, "demo-1", "a", "b"));
-    }
+    @CsvSource(delimiter = '|', textBlock = """
+        phase: Serving, done: false  | Serving
+        phase: Completed, done: true | Completed
+        done: false                  | Abandoned
+        """)
+    void readsAStoredStatus(String fields, Phase phase) {
+        PaxosKVCluster cluster = Serialization.unmarshal(
+                "---\nstatus: {recovery: {survivor: demo-1, oldClusterId: a, newClusterId: b, " + fields + "}}",
+                PaxosKVCluster.class);
 
-    @ParameterizedTest
-    @CsvSource({"Comparing, false", "Converting, false", "Serving, false", "Completed, true", "Abandoned, false"})
-    void isDoneOnlyWhenCompleted(Phase phase, boolean done) throws IOException {
-        String status = """
-            {"phase":"%s","oldClusterId":"a","newClusterId":"b"}""".formatted(phase);
-        String written = JSON.writeValueAsString(JSON.readValue(status, RecoveryStatus.class));
-        assertThat(written).contains("\"phase\":\"" + phase + "\"", "\"done\":" + done);
+        assertThat(cluster.problem()).isEmpty();
+        assertThat(cluster.getStatus().recovery()).isEqualTo(new RecoveryStatus(phase, "demo-1", "a", "b"));
     }
 }
