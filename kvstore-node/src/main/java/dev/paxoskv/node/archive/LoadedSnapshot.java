@@ -2,7 +2,6 @@ package dev.paxoskv.node.archive;
 
 import dev.paxoskv.node.input.PointInTime;
 import dev.paxoskv.node.input.Times;
-import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotSink;
@@ -69,11 +68,7 @@ public final class LoadedSnapshot implements Backup, AutoCloseable {
             throws IOException {
         return load(workDirectory, warnings, install -> {
             StateFiller filler = StateFiller.sameCluster(only(keys, install.state()), Limits.DEFAULT);
-            snapshot.accept(filler.after(header -> {
-                if (header.featureLevel() > Envelope.PROTOCOL_VERSION) {
-                    throw new SnapshotException("it is from a newer version of PaxosKV; use that version");
-                }
-            }));
+            snapshot.accept(filler.after(SnapshotHeader::requireSupported));
             SnapshotHeader header = filler.complete();
             install.complete(header.slot(), header.configurations());
             return new Label("cluster " + header.genesis().cluster(), header.takenMillis());

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.archive;
 
-import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.StateFiller;
 import dev.paxoskv.node.statemachine.command.Limits;
@@ -69,11 +68,8 @@ final class Scratch implements AutoCloseable {
     SnapshotHeader load(ArchiveFiles files, Part.Snapshot snapshot) throws IOException {
         return install(install -> {
             StateFiller filler = StateFiller.sameCluster(install.state(), Limits.DEFAULT);
-            files.read(snapshot, filler);
+            files.read(snapshot, filler.after(SnapshotHeader::requireSupported));
             SnapshotHeader header = filler.complete();
-            if (header.featureLevel() > Envelope.PROTOCOL_VERSION) {
-                throw files.unusable(snapshot, "it is from a newer version of PaxosKV; use that version");
-            }
             install.complete(header.slot(), header.configurations());
             return header;
         });

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.snapshot;
 
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.statemachine.CapturedState;
@@ -100,6 +101,16 @@ public record SnapshotHeader(
     /** The cluster's feature level, which a node must support to use the snapshot. */
     public int featureLevel() {
         return latestConfiguration().featureLevel();
+    }
+
+    /** Throws a {@link SnapshotException} if this version does not support that level. */
+    public void requireSupported() {
+        int newest = FeatureLevel.newest().number();
+        if (featureLevel() > newest) {
+            throw new SnapshotException("the snapshot has feature level " + featureLevel()
+                    + ", but this version supports only levels up to " + newest
+                    + ". Use the version that wrote the snapshot, or a newer one");
+        }
     }
 
     /** The newest configuration up to the slot. */
