@@ -32,7 +32,7 @@ final class DataDirectory {
             HistoryFile.NAME,
             HistoryFile.NEW);
 
-    /** Files that a killed node may leave incomplete. Releases up to 0.4 collect another member's snapshot in the second. */
+    /** Files that a killed node may leave incomplete. Only a directory of an earlier release can have the second. */
     private static final Set<String> INCOMPLETE = Set.of(Segment.NEW, "incoming.snapshot");
 
     /** The pause between attempts to write to a full volume. */

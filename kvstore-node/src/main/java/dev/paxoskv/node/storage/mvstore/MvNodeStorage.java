@@ -122,16 +122,14 @@ final class MvNodeStorage implements NodeStorage {
         return Math.max(LEAST_UNSAVED_BYTES, share);
     }
 
-    /** Converts a directory of an older version of PaxosKV. */
+    /** Converts a directory of format 1. */
     private void convert() {
-        if (meta.stateFormat() == NodeMeta.TWO_MAPS) {
-            long generation = states.next();
-            StateWriter writer = states.writer(generation);
-            states.readFormat1(writer);
-            states.write(generation, writer, _ -> {});
-            states.replace(generation, writer.indexBytes());
-            loadIntact();
-        }
+        long generation = states.next();
+        StateWriter writer = states.writer(generation);
+        states.readFormat1(writer);
+        states.write(generation, writer, _ -> {});
+        states.replace(generation, writer.indexBytes());
+        loadIntact();
         meta.stateConverted();
         join(commit(meta.applied()));
         // a second checkpoint, in case one of the two newest is damaged later

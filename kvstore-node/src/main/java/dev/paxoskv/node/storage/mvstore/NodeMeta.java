@@ -16,25 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The node's own entries in the meta map; those of the state machine have another prefix. */
 final class NodeMeta {
-    /**
-     * The current format. A start converts older formats:
-     *
-     * <ul>
-     *   <li>Format 1 has the state in two maps.
-     *   <li>Format 2 has no {@code NewestChunk}.
-     *   <li>Format 3 has no heads of blocks.
-     *   <li>Format 4 has the log's entries in a map.
-     * </ul>
-     */
+    /** The current format. No release has written the formats between {@link #TWO_MAPS} and this one. */
     static final int FORMAT = 5;
 
-    /** The last format with the state in two maps. */
+    /** The format with the state in two maps, and the log's entries in a third. A start converts it. */
     static final int TWO_MAPS = 1;
 
-    /** The first format with heads of blocks. */
-    static final int HEADS = 4;
-
-    private static final int OLDEST_FORMAT = 1;
     private static final String KEY_FORMAT = "node/format";
     private static final String KEY_STATE_FORMAT = "node/state-format";
     private static final String KEY_MEMBER = "node/member";
@@ -66,10 +53,10 @@ final class NodeMeta {
     /** Rejects a file with a format that this version does not know. */
     void requireKnownFormat() {
         long format = format();
-        if (format < OLDEST_FORMAT || format > FORMAT) {
+        if (format != TWO_MAPS && format != FORMAT) {
             throw new StorageException(
-                    path + " has format " + format + ", but this version supports only formats " + OLDEST_FORMAT
-                            + " to " + FORMAT + ". Start the version of PaxosKV that wrote it, or a newer one.");
+                    path + " has format " + format + ", but this version supports only formats " + TWO_MAPS
+                            + " and " + FORMAT + ". Start the version of PaxosKV that wrote it, or a newer one.");
         }
     }
 
@@ -133,7 +120,7 @@ final class NodeMeta {
     }
 
     /**
-     * The position from which on the journal has entries that the state does not have. In older formats, a map has all
+     * The position from which on the journal has entries that the state does not have. In format 1, a map has all
      * entries up to the checkpoint.
      */
     long unapplied() {

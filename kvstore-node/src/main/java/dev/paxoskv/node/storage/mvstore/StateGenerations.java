@@ -5,7 +5,6 @@ import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.storage.StorageOptions;
-import dev.paxoskv.node.storage.versions.BlockFile;
 import dev.paxoskv.node.storage.versions.BlockSizes;
 import dev.paxoskv.node.storage.versions.StateWriter;
 import dev.paxoskv.node.storage.versions.VersionStore;
@@ -119,9 +118,6 @@ final class StateGenerations {
             inMemory().forEach(VersionStore::discardIndex);
         }
         try {
-            if (meta.stateFormat() < NodeMeta.HEADS) {
-                addHeads(generation);
-            }
             use(open(generation, stopped));
             if (replaces) {
                 damaged.replacedBy(generation);
@@ -151,12 +147,6 @@ final class StateGenerations {
             currentGeneration = meta.generation();
         }
         current = next;
-    }
-
-    /** Converts a state of an older version of PaxosKV. An earlier attempt may have left some heads. */
-    private void addHeads(long generation) {
-        file.states().removeHeads(generation);
-        BlockFile.addHeads(blocks(generation), heads(generation));
     }
 
     VersionStore current() {

@@ -133,7 +133,7 @@ final class StateMaps {
     }
 
     /** Removes the heads of the blocks of a state. */
-    void removeHeads(long generation) {
+    private void removeHeads(long generation) {
         remove(HEADS, generation, () -> heads(generation, () -> {}));
     }
 

@@ -11,28 +11,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread writes; {@link #get} and {@link #damaged} are thread-safe.
  */
-public final class BlockFile {
+final class BlockFile {
     private final StateFile blocks;
     private final StateFile heads;
 
     BlockFile(StateFile blocks, StateFile heads) {
         this.blocks = blocks;
         this.heads = heads;
-    }
-
-    /**
-     * Adds the heads to the blocks of an older version of PaxosKV.
-     *
-     * @param blocks the blocks
-     * @param heads receives the heads; empty
-     * @throws DamagedStateException if a block is damaged
-     */
-    public static void addHeads(StateFile blocks, StateFile heads) {
-        BlockFile file = new BlockFile(blocks, heads);
-        for (Long block = blocks.next(0); block != null; block = blocks.next(block + 1)) {
-            heads.put(block, BlockHead.of(file.read(block)));
-            heads.limitMemory();
-        }
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.storage.mvstore;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,10 +18,8 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a start converts the data of an older version of PaxosKV, also after a kill or a power loss. */
+/** Tests that a start converts a directory of format 1, also after a kill or a power loss. */
 @Tag("ci")
 class ConversionTest {
     private static final int KEYS = 4_000;
@@ -37,14 +34,20 @@ class ConversionTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @BeforeEach
-    void write() {
+    void write() throws IOException {
         try (NodeStorage storage = open(disk)) {
             storage.form(Workload.GENESIS);
-            for (int number = 1; number <= KEYS; number++) {
-                storage.state().put(key(number), new Version(number, 0, number, 1, 0, value(number)));
-            }
-            storage.state().publish(0);
             storage.checkpoint(0).join();
+        }
+        disk.delete(NewestChunk.FILE);
+        try (StoreFile maps = StoreFile.open(disk, StoreFile.NAME, Disk.Access.WRITE, 1, SafeFileStore::new)) {
+            for (int number = 1; number <= KEYS; number++) {
+                maps.states().live(0).put(key(number), new Version(number, 0, number, 1, 0, value(number)));
+            }
+            byte[] format = ByteBuffer.allocate(Long.BYTES).putLong(NodeMeta.TWO_MAPS).array();
+            maps.meta().put("node/format", format);
+            maps.store().commit();
+            maps.store().sync();
         }
     }
 
@@ -56,29 +59,9 @@ class ConversionTest {
         return ("value-" + number + ".").getBytes(UTF_8);
     }
 
-    /** Format 2 had no record of the newest chunk, format 3 no heads of blocks. */
-    private void convertBack(long format) throws IOException {
-        if (format == 2) {
-            disk.delete(NewestChunk.FILE);
-        }
-        try (StoreFile maps = StoreFile.open(disk, StoreFile.NAME, Disk.Access.WRITE, 1, SafeFileStore::new)) {
-            maps.states().removeHeads(0);
-            // from a conversion that was interrupted before the previous version changed the data again
-            maps.states().heads(0, () -> {}).put(KEYS + 7L, new byte[100]);
-            maps.meta()
-                    .put(
-                            "node/format",
-                            ByteBuffer.allocate(Long.BYTES).putLong(format).array());
-            maps.store().commit();
-            maps.store().sync();
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {2, 3})
-    void anInterruptionAtAnyWriteLosesNothing(long format) throws IOException {
-        convertBack(format);
-        Random random = new Random(format);
+    @Test
+    void anInterruptionAtAnyWriteLosesNothing() {
+        Random random = new Random(1);
         List<String> images = new ArrayList<>();
         disk.setHook((operation, file) -> {
             String moment = operation + " " + file;
@@ -109,38 +92,6 @@ class ConversionTest {
             }
         }
         return "complete";
-    }
-
-    @Test
-    void findsDamageAndStillStarts() throws IOException {
-        convertBack(3);
-        String content = new String(disk.content(StoreFile.NAME), ISO_8859_1);
-        for (int at = content.indexOf("value-50."); at >= 0; at = content.indexOf("value-50.", at + 1)) {
-            disk.damage(StoreFile.NAME, at);
-        }
-        for (int start = 1; start <= 2; start++) {
-            try (NodeStorage storage = open(disk)) {
-                assertThat(storage.stateDamage()).isPresent();
-                assertThat(storage.genesis()).contains(Workload.GENESIS);
-            }
-        }
-    }
-
-    /** The only member of a cluster has no other copy. */
-    @Test
-    void aTemporaryReadErrorLosesNothing() throws IOException {
-        convertBack(3);
-        String content = new String(disk.content(StoreFile.NAME), ISO_8859_1);
-        List<Integer> copies = new ArrayList<>();
-        for (int at = content.indexOf("value-50."); at >= 0; at = content.indexOf("value-50.", at + 1)) {
-            copies.add(at);
-        }
-        copies.forEach(at -> disk.damage(StoreFile.NAME, at));
-        try (NodeStorage storage = open(disk)) {
-            assertThat(storage.stateDamage()).isPresent();
-        }
-        copies.forEach(at -> disk.damage(StoreFile.NAME, at)); // flips the bits back
-        assertThat(content(disk)).isEqualTo("complete");
     }
 
     private static NodeStorage open(SimulatedDisk on) {

@@ -86,7 +86,7 @@ class DamagedEntryTest {
     /** The entries are in the store file of an older version of PaxosKV. */
     @Test
     void reportsDamagedAcceptedEntryAsFaultyAfterStart() throws IOException {
-        Format4.restore(disk, Set.of(1_600L, 1_603L));
+        LogInMap.restore(disk, Set.of(1_600L, 1_603L));
         try (NodeStorage storage = open()) {
             Recovered recovered = storage.recovered();
             assertThat(recovered.faulty()).containsExactly(1_600L, 1_603L);
@@ -107,7 +107,7 @@ class DamagedEntryTest {
 
     @Test
     void truncationRemovesDamagedEntry() throws IOException {
-        Format4.restore(disk, Set.of(20L));
+        LogInMap.restore(disk, Set.of(20L));
         try (NodeStorage storage = open()) {
             assertThat(storage.recovered().faulty()).isEmpty();
             assertThat(slots(storage, 1)).last().isEqualTo(19L);

@@ -30,6 +30,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests opening a data directory, reading it offline, and rejecting an unsuitable one. */
 class DataDirectoryTest {
@@ -233,18 +235,19 @@ class DataDirectoryTest {
                 .hasMessageContaining(file.toString());
     }
 
-    @Test
-    void rejectsUnknownFormats() throws IOException {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2, 4, 6})
+    void rejectsUnknownFormats(long format) throws IOException {
         open().close();
         try (StoreFile maps = StoreFile.open(
                 new DirectoryDisk(directory), StoreFile.NAME, Disk.Access.WRITE, 1, SafeFileStore::new)) {
-            maps.meta().put("node/format", ByteBuffer.allocate(8).putLong(6).array());
+            maps.meta().put("node/format", ByteBuffer.allocate(8).putLong(format).array());
             maps.store().commit();
             maps.store().sync();
         }
         assertThatThrownBy(this::open)
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("has format 6, but this version supports only formats 1 to 5");
+                .hasMessageContaining("has format " + format + ", but this version supports only formats 1 and 5");
     }
 
     @Test

@@ -75,22 +75,6 @@ class NewestChunkTest {
     }
 
     @Test
-    void aDirectoryOfFormat2GetsARecord() throws IOException {
-        disk.delete(NewestChunk.FILE);
-        try (StoreFile maps = StoreFile.open(disk, StoreFile.NAME, Disk.Access.WRITE, 1, SafeFileStore::new)) {
-            maps.meta().put("node/format", ByteBuffer.allocate(8).putLong(2).array());
-            maps.store().commit();
-            maps.store().sync();
-        }
-        open().close();
-
-        assertThat(bytesReadByAnOpen()).isLessThan(size() / 4);
-        try (NodeStorage storage = open()) {
-            assertThat(storage.state().size()).isEqualTo(CHECKPOINTS);
-        }
-    }
-
-    @Test
     void theRecordOfAnotherFileIsIgnored() throws IOException {
         SimulatedDisk other = new SimulatedDisk();
         try (NodeStorage storage = open(other)) {

@@ -37,7 +37,7 @@ class OldLogTest {
                 }
             }
         }
-        Format4.restore(disk, Set.of());
+        LogInMap.restore(disk, Set.of());
     }
 
     @Test
@@ -70,7 +70,9 @@ class OldLogTest {
     /** The journal has the only copy of a replaced entry. */
     @Test
     void aReplacedEntryIsRemovedFromTheMap() throws IOException {
-        open(disk).close(); // removes those that the journal has too
+        try (NodeStorage storage = open(disk)) {
+            storage.checkpoint(applied).join(); // removes those that the journal has too
+        }
         long before = entriesInMap();
         try (NodeStorage storage = open(disk)) {
             storage.append(Workload.batch(2));

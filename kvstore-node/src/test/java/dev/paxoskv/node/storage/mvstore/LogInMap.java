@@ -8,12 +8,11 @@ import dev.paxoskv.node.storage.mvstore.journal.JournalScan;
 import dev.paxoskv.node.storage.mvstore.journal.LogPosition;
 import dev.paxoskv.node.storage.mvstore.journal.Segment;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Set;
 
-/** Creates data directories of format 4, in which the store file had all log entries up to the checkpoint. */
-final class Format4 {
-    private Format4() {}
+/** Moves the log entries up to the checkpoint into the store file, as in a directory that is converted from format 1. */
+final class LogInMap {
+    private LogInMap() {}
 
     /**
      * Converts a closed directory back.
@@ -35,8 +34,6 @@ final class Format4 {
                     maps.log().put(record.slot(), stored(record, damaged.contains(record.slot())));
                 }
             });
-            byte[] format = ByteBuffer.allocate(Long.BYTES).putLong(4).array();
-            maps.meta().put("node/format", format);
             maps.meta().remove("node/unapplied");
             maps.store().commit();
             maps.store().sync();
