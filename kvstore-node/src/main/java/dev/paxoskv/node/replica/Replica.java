@@ -25,7 +25,6 @@ import dev.paxoskv.node.replica.request.RequestFuture;
 import dev.paxoskv.node.replica.space.AddedData;
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.replica.space.StalledMember;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -261,10 +260,10 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
     }
 
     @Override
-    public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
+    public CompletableFuture<SnapshotHandle> snapshot() {
         CompletableFuture<SnapshotHandle> answer = new CompletableFuture<>();
         var _ = read(threads.lacksFiles() ? Consistency.STALE : Consistency.LINEARIZABLE)
-                .thenAccept(everythingAcknowledged -> threads.snapshots().forBackup(newest, answer))
+                .thenAccept(everythingAcknowledged -> threads.snapshots().forBackup(answer))
                 .exceptionally(failure -> {
                     answer.completeExceptionally(failure);
                     return null;

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.replica;
 
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import java.util.concurrent.CompletableFuture;
 
 /** Snapshots of the whole store while it is in use. Thread-safe; no call blocks. */
@@ -10,15 +9,9 @@ public interface SnapshotService {
      * Takes a snapshot. This is linearizable and needs a quorum; reading the snapshot does not. Only a node whose files are
      * missing returns its last state instead, so a caller that needs all writes makes a linearizable read first.
      *
-     * @param newest the newest format that the reader supports
      * @return the snapshot. The caller closes it, even if it is no longer needed when it arrives, unless the caller has
      *     canceled the future before. Fails with a {@code RequestException}: {@code OVERLOADED} if too many callers wait
      *     for the open snapshots to be closed
      */
-    CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest);
-
-    /** Takes a snapshot for a reader that supports all formats. */
-    default CompletableFuture<SnapshotHandle> snapshot() {
-        return snapshot(SnapshotFormat.NEWEST);
-    }
+    CompletableFuture<SnapshotHandle> snapshot();
 }

@@ -11,7 +11,6 @@ import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.Frame;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.snapshot.FrameSource;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.statemachine.command.Limits;
 import java.time.Duration;
@@ -120,7 +119,7 @@ final class Snapshots implements SnapshotServer {
                 if (!hasRoomForPeers()) {
                     return CompletableFuture.failedFuture(tooMany());
                 }
-                forPeers = make(false, SnapshotFormat.NEWEST);
+                forPeers = make(false);
             }
             one = forPeers;
         }
@@ -167,10 +166,10 @@ final class Snapshots implements SnapshotServer {
     // backups
 
     /** Completes the answer to a reader outside the cluster with a capture of the current state. */
-    void forBackup(SnapshotFormat newest, CompletableFuture<SnapshotHandle> answer) {
+    void forBackup(CompletableFuture<SnapshotHandle> answer) {
         CompletableFuture<Void> place = backups.take();
         var _ = answer.whenComplete((_, _) -> place.cancel(false));
-        var _ = place.thenCompose(_ -> beginBackup(newest)).whenComplete((made, failure) -> {
+        var _ = place.thenCompose(_ -> beginBackup()).whenComplete((made, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(failure);
                 return;
@@ -182,8 +181,8 @@ final class Snapshots implements SnapshotServer {
         });
     }
 
-    private synchronized CompletableFuture<Held> beginBackup(SnapshotFormat newest) {
-        return make(true, newest).whenComplete((_, failure) -> {
+    private synchronized CompletableFuture<Held> beginBackup() {
+        return make(true).whenComplete((_, failure) -> {
             if (failure != null) {
                 backups.release();
             }
@@ -192,18 +191,18 @@ final class Snapshots implements SnapshotServer {
 
     // all
 
-    private CompletableFuture<Held> make(boolean backup, SnapshotFormat newest) {
+    private CompletableFuture<Held> make(boolean backup) {
         Supplier<CompletableFuture<Capture>> maker = applier;
         if (closed || maker == null) {
             return CompletableFuture.failedFuture(Failures.notServing("the node is stopping"));
         }
-        return maker.get().thenApply(capture -> hold(capture, backup, newest));
+        return maker.get().thenApply(capture -> hold(capture, backup));
     }
 
-    private Held hold(Capture capture, boolean backup, SnapshotFormat newest) {
+    private Held hold(Capture capture, boolean backup) {
         SnapshotHeader header = SnapshotHeader.of(
                 capture.state(), genesis, capture.configurations(), limits, nonZero(), System.currentTimeMillis());
-        Held made = new Held(new CapturedFrames(capture.state(), header.readableWith(newest)), backup);
+        Held made = new Held(new CapturedFrames(capture.state(), header), backup);
         synchronized (this) {
             if (closed) {
                 made.frames.close();

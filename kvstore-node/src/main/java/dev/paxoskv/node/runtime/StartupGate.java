@@ -24,7 +24,6 @@ import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.replica.request.Failures;
 import dev.paxoskv.node.replica.request.RequestException;
 import dev.paxoskv.node.replica.space.SpaceStatus;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -222,9 +221,9 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     }
 
     @Override
-    public CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
+    public CompletableFuture<SnapshotHandle> snapshot() {
         Replica halted = lacksFiles() ? replica : null;
-        return halted != null ? halted.snapshot(newest) : whenAdmitted(running -> running.snapshot(newest));
+        return halted != null ? halted.snapshot() : whenAdmitted(Replica::snapshot);
     }
 
     @Override

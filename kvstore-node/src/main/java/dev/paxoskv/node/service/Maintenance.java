@@ -9,7 +9,6 @@ import dev.paxoskv.node.replica.NodeStatus;
 import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.replica.SnapshotService;
 import dev.paxoskv.node.snapshot.Rope;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -92,30 +91,26 @@ public final class Maintenance {
         return access.write(request, new Compact(revision), Reply.class).thenApply(Reply::revision);
     }
 
-    /**
-     * Takes a linearizable snapshot.
-     *
-     * @param newest the newest format that the client can read
-     */
-    public CompletableFuture<Snapshot> snapshot(RequestContext request, SnapshotFormat newest) {
-        return access.administer(request, "read a snapshot").thenCompose(_ -> capture(request, newest));
+    /** Takes a linearizable snapshot. */
+    public CompletableFuture<Snapshot> snapshot(RequestContext request) {
+        return access.administer(request, "read a snapshot").thenCompose(_ -> capture(request));
     }
 
     /**
      * The same, but a node whose files are missing returns its last state, and decides with the users of that state. A regular
      * backup must not get it, because the other members may have gone on.
      */
-    public CompletableFuture<Snapshot> rescue(RequestContext request, SnapshotFormat newest) {
+    public CompletableFuture<Snapshot> rescue(RequestContext request) {
         if (!access.node().lacksFiles()) {
-            return snapshot(request, newest);
+            return snapshot(request);
         }
         request.audit().administers("rescue a snapshot");
         access.rights(request).requireAdministrator();
-        return capture(request, newest);
+        return capture(request);
     }
 
-    private CompletableFuture<Snapshot> capture(RequestContext request, SnapshotFormat newest) {
-        return request.await(snapshots.snapshot(newest)).thenApply(handle -> {
+    private CompletableFuture<Snapshot> capture(RequestContext request) {
+        return request.await(snapshots.snapshot()).thenApply(handle -> {
             SnapshotStream stream = new SnapshotStream(handle);
             long expectedBytes = usedBytes(access.node().status());
             return new Snapshot(

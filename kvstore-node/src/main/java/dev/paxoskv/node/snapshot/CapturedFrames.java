@@ -14,10 +14,8 @@ import org.jspecify.annotations.Nullable;
  * empty.
  */
 public final class CapturedFrames implements FrameSource {
-    /** In key order, each entry may need its own read from the disk. */
-    static final int MOST_ENTRIES = 1024;
 
-    /** The maximum number of current versions that a frame of the history passes, and of compacted ones in the changes. */
+    /** The maximum number of compacted versions that a frame of the changes passes. */
     static final int MOST_SKIPPED = 16_384;
 
     /** The maximum size of the compacted values that a frame of the changes passes. */
@@ -78,8 +76,7 @@ public final class CapturedFrames implements FrameSource {
     private Frame create(FramePosition position) {
         return switch (position.section()) {
             case HEADER -> headerFrame(position);
-            case LIVE -> live(position);
-            case HISTORY -> history(position);
+            case LIVE, HISTORY -> throw new SnapshotException("the position belongs to a snapshot of format 1");
             case CHANGES -> changes(position);
             case SESSIONS -> sessions(position);
             case TRAILER -> trailer(position);
@@ -91,39 +88,6 @@ public final class CapturedFrames implements FrameSource {
         FrameOutput out = new FrameOutput();
         HeaderCodec.write(out, header);
         return new Frame(out.wrap(0, position), position.thenNextSection(header.format()));
-    }
-
-    private Frame live(FramePosition position) {
-        VersionCursor cursor = state.view().range(position.key(), null);
-        FrameOutput entries = new FrameOutput();
-        int count = 0;
-        while (cursor.next()) {
-            if (isFull(count, entries)) {
-                return frame(position, position.then(cursor.key(), 0), count, entries);
-            }
-            entries.putVersion(cursor.key(), cursor.version());
-            count++;
-        }
-        return frame(position, position.thenNextSection(header.format()), count, entries);
-    }
-
-    private Frame history(FramePosition position) {
-        HistoryScan scan = new HistoryScan(state.view(), position.key(), position.number());
-        FrameOutput entries = new FrameOutput();
-        int count = 0;
-        int skipped = 0;
-        while (scan.next()) {
-            if (isFull(count, entries) || skipped == MOST_SKIPPED) {
-                return frame(position, position.then(scan.key(), scan.resumeRevision()), count, entries);
-            }
-            if (scan.isCurrent()) {
-                skipped++;
-            } else {
-                entries.putVersion(scan.key(), scan.version());
-                count++;
-            }
-        }
-        return frame(position, position.thenNextSection(header.format()), count, entries);
     }
 
     private Frame changes(FramePosition position) {
@@ -162,10 +126,6 @@ public final class CapturedFrames implements FrameSource {
         }
     }
 
-    private static boolean isFull(int count, FrameOutput entries) {
-        return count == MOST_ENTRIES || entries.size() >= Frame.FULL_BYTES;
-    }
-
     private Frame sessions(FramePosition position) {
         byte[] table = state.sessions();
         if (position.number() >= table.length) {
@@ -180,8 +140,8 @@ public final class CapturedFrames implements FrameSource {
     }
 
     /**
-     * The authors follow the tables, in the key of the next position. Older releases ignore that field in this section, and
-     * would reject a new section or longer tables.
+     * The authors follow the tables, in the key of the next position. A section of their own would need a new
+     * format.
      */
     private Frame authors(FramePosition position, long offset) {
         byte[] authors = state.authors();

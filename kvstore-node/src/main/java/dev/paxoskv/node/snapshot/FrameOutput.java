@@ -1,6 +1,5 @@
 package dev.paxoskv.node.snapshot;
 
-import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,10 +47,6 @@ final class FrameOutput {
             size = Math.addExact(size, length);
         }
         return this;
-    }
-
-    FrameOutput putVersion(byte[] key, Version version) {
-        return putVersion(key, version.info(), version.subRevision(), ByteBuffer.wrap(version.value()));
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // with its offset

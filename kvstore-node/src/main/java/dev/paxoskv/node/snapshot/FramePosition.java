@@ -68,7 +68,7 @@ public final class FramePosition {
     /** Returns the start of the next section. */
     FramePosition thenNextSection(SnapshotFormat format) {
         Section next = format.after(section);
-        return new FramePosition(index + 1, next, new byte[0], next == Section.HISTORY ? HistoryScan.NEWEST : 0);
+        return new FramePosition(index + 1, next, new byte[0], next == Section.HISTORY ? Long.MAX_VALUE : 0);
     }
 
     /** Returns a later position in the changes. */

@@ -47,7 +47,7 @@ public record SnapshotHeader(
     }
 
     /**
-     * Returns the header of a captured state, with the newest format that all members can read.
+     * Returns the header of a captured state.
      *
      * @param state the captured state
      * @param genesis the genesis of the cluster
@@ -63,9 +63,8 @@ public record SnapshotHeader(
             Limits limits,
             long capture,
             long takenMillis) {
-        int level = latest(genesis, configurations).featureLevel();
         return new SnapshotHeader(
-                level < SnapshotFormat.BY_REVISION_LEVEL ? SnapshotFormat.BY_KEY : SnapshotFormat.BY_REVISION,
+                SnapshotFormat.NEWEST,
                 capture,
                 genesis,
                 configurations,
@@ -78,24 +77,6 @@ public record SnapshotHeader(
                 state.view().versionCount() - state.view().size(),
                 state.sessionBytes(),
                 state.counters());
-    }
-
-    /** Returns this header for a reader that supports formats up to this one. */
-    public SnapshotHeader readableWith(SnapshotFormat newest) {
-        return new SnapshotHeader(
-                SnapshotFormat.upTo(Math.min(format.number(), newest.number())),
-                capture,
-                genesis,
-                configurations,
-                slot,
-                revision,
-                compactRevision,
-                limits,
-                takenMillis,
-                liveEntries,
-                historyEntries,
-                sessionBytes,
-                counters);
     }
 
     /** The cluster's feature level, which a node must support to use the snapshot. */
@@ -115,10 +96,6 @@ public record SnapshotHeader(
 
     /** The newest configuration up to the slot. */
     public Configuration latestConfiguration() {
-        return latest(genesis, configurations);
-    }
-
-    private static Configuration latest(Genesis genesis, SortedMap<Long, Configuration> configurations) {
         return configurations.isEmpty()
                 ? genesis.configuration()
                 : configurations.lastEntry().getValue();

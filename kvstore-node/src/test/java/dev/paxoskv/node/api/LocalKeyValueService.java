@@ -25,7 +25,6 @@ import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.Frame;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.snapshot.FrameSource;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.CapturedState;
@@ -426,7 +425,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     }
 
     @Override
-    public synchronized CompletableFuture<SnapshotHandle> snapshot(SnapshotFormat newest) {
+    public synchronized CompletableFuture<SnapshotHandle> snapshot() {
         if (failure != null) {
             return failed(failure);
         }
@@ -434,7 +433,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         Genesis genesis = status().genesis().orElseThrow();
         SnapshotHeader header =
                 SnapshotHeader.of(state, atNewestLevel(genesis), new TreeMap<>(), Limits.DEFAULT, slot, 0);
-        LocalSnapshot snapshot = new LocalSnapshot(new CapturedFrames(state, header.readableWith(newest)));
+        LocalSnapshot snapshot = new LocalSnapshot(new CapturedFrames(state, header));
         snapshots.add(snapshot);
         return CompletableFuture.completedFuture(snapshot);
     }

@@ -18,7 +18,6 @@ import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.snapshot.CapturedFrames;
 import dev.paxoskv.node.snapshot.FrameSource;
 import dev.paxoskv.node.snapshot.Rope;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.CapturedState;
@@ -182,14 +181,9 @@ public final class ArchivedCluster implements ArchiveSource {
 
     @Override
     public InputStream snapshot() {
-        return snapshot(SnapshotFormat.NEWEST);
-    }
-
-    public InputStream snapshot(SnapshotFormat newest) {
         CapturedState state = machine.capture();
         SnapshotHeader header = SnapshotHeader.of(
-                        state, genesis, applier.configurationsNeededBehind(slot()), Limits.DEFAULT, 1, now)
-                .readableWith(newest);
+                        state, genesis, applier.configurationsNeededBehind(slot()), Limits.DEFAULT, 1, now);
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (FrameSource frames = new CapturedFrames(state, header)) {
             SnapshotStream stream = new SnapshotStream(frames);

@@ -7,7 +7,6 @@ import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.snapshot.Rope;
 import dev.paxoskv.node.snapshot.SnapshotFile;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.SnapshotStream;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
@@ -59,7 +58,7 @@ class FencedDataTest {
         assertThat(store.write(new SetFence(1, true)).join()).isInstanceOf(Reply.FenceReply.class);
         store.watches().close();
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (var snapshot = store.snapshot(SnapshotFormat.NEWEST).join()) {
+        try (var snapshot = store.snapshot().join()) {
             SnapshotStream stream = new SnapshotStream(snapshot);
             for (Rope part = stream.next(); part != null; part = stream.next()) {
                 file.writeBytes(part.toArray());

@@ -13,7 +13,6 @@ import dev.paxoskv.node.replica.peers.SnapshotServer.SnapshotUnavailableExceptio
 import dev.paxoskv.node.replica.space.SpaceStatus;
 import dev.paxoskv.node.snapshot.FramePosition;
 import dev.paxoskv.node.snapshot.FrameSource;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
@@ -61,7 +60,7 @@ class SnapshotsTest {
 
     private CompletableFuture<SnapshotHandle> backup() {
         CompletableFuture<SnapshotHandle> answer = new CompletableFuture<>();
-        snapshots.forBackup(SnapshotFormat.NEWEST, answer);
+        snapshots.forBackup(answer);
         return answer;
     }
 

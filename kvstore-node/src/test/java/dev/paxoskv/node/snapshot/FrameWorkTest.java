@@ -59,7 +59,7 @@ class FrameWorkTest {
     }
 
     /** The cost of a frame. */
-    private record Work(Section section, int reads) {}
+    private record Work(int reads) {}
 
     private void apply(Operation operation) {
         machine.apply(SESSION, slot, slot, operation);
@@ -86,25 +86,24 @@ class FrameWorkTest {
         return machine.capture();
     }
 
-    private static CapturedFrames framesOf(CapturedState state, SnapshotFormat format) {
+    private static CapturedFrames framesOf(CapturedState state) {
         return new CapturedFrames(
                 state,
-                SnapshotHeader.of(state, Sample.GENESIS, new TreeMap<>(), Limits.DEFAULT, 1, 1)
-                        .readableWith(format));
+                SnapshotHeader.of(state, Sample.GENESIS, new TreeMap<>(), Limits.DEFAULT, 1, 1));
     }
 
     /** Copies the state through a snapshot, and checks the copy. */
-    private List<Work> transfer(SnapshotFormat format) {
+    private List<Work> transfer() {
         MemoryStateStore copy = new MemoryStateStore();
         StateFiller filler = StateFiller.sameCluster(copy.sink(), Limits.DEFAULT);
         SnapshotReader reader = new SnapshotReader(filler);
         List<Work> frames = new ArrayList<>();
-        try (CapturedFrames source = framesOf(capture(), format)) {
+        try (CapturedFrames source = framesOf(capture())) {
             while (!reader.isComplete()) {
                 FramePosition position = reader.position();
                 file.reads = 0;
                 reader.accept(source.read(position).bytes());
-                frames.add(new Work(position.section(), file.reads));
+                frames.add(new Work(file.reads));
             }
         }
         filler.complete();
@@ -114,43 +113,10 @@ class FrameWorkTest {
     }
 
     @Test
-    void theHistoryReadsOnlyItsOwnVersionsAndPassesOtherKeysInSeveralFrames() {
-        int keys = CapturedFrames.MOST_SKIPPED + 1_000;
-        putInRandomOrder(keys);
-        put(7);
-        put(CapturedFrames.MOST_SKIPPED - 1); // its two versions are in different frames
-        apply(Operation.DeleteRange.of(key(keys - 1)));
-
-        List<Work> frames = transfer(SnapshotFormat.BY_KEY);
-
-        assertThat(frames).allMatch(frame -> frame.reads() <= 1024);
-        List<Work> history = frames.stream()
-                .filter(frame -> frame.section() == Section.HISTORY)
-                .toList();
-        assertThat(history).hasSize(2).allMatch(frame -> frame.reads() <= 6);
-    }
-
-    @Test
-    void framesContinueInTheMiddleOfAKey() {
-        putInRandomOrder(4);
-        for (int i = 0; i < CapturedFrames.MOST_ENTRIES; i++) {
-            put(0); // fills a frame exactly
-            put(1);
-            put(1);
-            put(2);
-        }
-        put(1);
-        apply(Operation.DeleteRange.of(key(2)));
-        assertThat(transfer(SnapshotFormat.BY_KEY))
-                .filteredOn(frame -> frame.section() == Section.HISTORY)
-                .hasSize(5);
-    }
-
-    @Test
     void changesReadEachBlockOnce() {
         putInRandomOrder(20_000);
 
-        List<Work> frames = transfer(SnapshotFormat.BY_REVISION);
+        List<Work> frames = transfer();
 
         assertThat(frames.stream().mapToLong(Work::reads).sum()).isEqualTo(file.size());
     }
@@ -170,7 +136,7 @@ class FrameWorkTest {
             store.save();
         }
 
-        List<Work> frames = transfer(SnapshotFormat.BY_REVISION);
+        List<Work> frames = transfer();
 
         assertThat(machine.view().historySize()).isZero();
         assertThat(frames.stream().mapToLong(Work::reads).sum()).isEqualTo(file.size());
@@ -189,7 +155,7 @@ class FrameWorkTest {
         IntStream.range(0, 256).forEach(this::put); // ends the last block of long values
 
         List<ByteBuffer> slices = new ArrayList<>();
-        try (CapturedFrames source = framesOf(capture(), SnapshotFormat.BY_REVISION)) {
+        try (CapturedFrames source = framesOf(capture())) {
             SnapshotStream stream = new SnapshotStream(source);
             for (Rope part = stream.next(); part != null; part = stream.next()) {
                 slices.addAll(part.slices());
@@ -202,7 +168,7 @@ class FrameWorkTest {
                 .hasSize(200)
                 .allMatch(slice -> slice.remaining() == FrameOutput.LEAST_SHARED_BYTES);
         put(0);
-        transfer(SnapshotFormat.BY_REVISION);
+        transfer();
     }
 
     @ParameterizedTest
@@ -212,7 +178,7 @@ class FrameWorkTest {
         for (int i = 0; i <= 2 * readers; i++) {
             apply(Operation.Put.of(key(i), new byte[Frame.FULL_BYTES]));
         }
-        try (CapturedFrames source = framesOf(capture(), SnapshotFormat.BY_REVISION)) {
+        try (CapturedFrames source = framesOf(capture())) {
             List<Frame> frames = new ArrayList<>(List.of(source.read(FramePosition.START)));
             while (!frames.getLast().next().isEnd()) {
                 frames.add(source.read(frames.getLast().next()));
@@ -241,7 +207,7 @@ class FrameWorkTest {
         }
         cached.finishSlot(1);
         CapturedState state = cached.capture();
-        try (CapturedFrames source = framesOf(state, SnapshotFormat.BY_REVISION)) {
+        try (CapturedFrames source = framesOf(state)) {
             byte[] fromDisk = Snapshots.file(source);
 
             disk.reads = 0;
@@ -275,13 +241,13 @@ class FrameWorkTest {
 
         boolean more = true;
         while (more) {
-            assertThat(transfer(SnapshotFormat.BY_REVISION)).allMatch(frame -> frame.reads() <= 1024);
+            assertThat(transfer()).allMatch(frame -> frame.reads() <= 1024);
             for (int step = 0; step < 3 && more; step++) {
                 more = machine.compactStep(5_000);
             }
         }
 
-        transfer(SnapshotFormat.BY_REVISION);
+        transfer();
         assertThat(before).isEqualTo(2L * keys);
         assertThat(machine.view().historySize()).isZero();
     }
@@ -291,15 +257,15 @@ class FrameWorkTest {
     void closingWaitsForNoReadAndReleasesTheStateAfterIt() {
         putInRandomOrder(500);
         CapturedState state = capture();
-        CapturedFrames source = framesOf(state, SnapshotFormat.BY_KEY);
-        FramePosition live = source.read(FramePosition.START).next();
-        byte[] expected = source.read(live).bytes();
+        CapturedFrames source = framesOf(state);
+        FramePosition changes = source.read(FramePosition.START).next();
+        byte[] expected = source.read(changes).bytes();
         file.beforeRead = () -> {
             assertThat(CompletableFuture.runAsync(source::close)).succeedsWithin(Duration.ofMinutes(1));
             assertThat(state.view().size()).isEqualTo(500);
         };
 
-        assertThat(source.read(live).bytes()).isEqualTo(expected);
+        assertThat(source.read(changes).bytes()).isEqualTo(expected);
 
         assertThatThrownBy(state::view).isInstanceOf(IllegalStateException.class);
     }

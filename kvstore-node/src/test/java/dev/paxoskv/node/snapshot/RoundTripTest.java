@@ -3,7 +3,6 @@ package dev.paxoskv.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a snapshot restores the same state with each engine, and that the state machine can continue. */
 class RoundTripTest {
@@ -30,22 +28,13 @@ class RoundTripTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({
-        "memory,1,BY_KEY",
-        "memory,2,BY_REVISION",
-        "memory,3,BY_REVISION",
-        "mvstore,4,BY_KEY",
-        "mvstore,5,BY_REVISION",
-        "mvstore,6,BY_REVISION"
-    })
-    void restoredStateMachineContinuesFromSameState(String engine, long seed, SnapshotFormat format)
-            throws IOException {
+    @CsvSource({"memory,2", "memory,3", "mvstore,5", "mvstore,6"})
+    void restoredStateMachineContinuesFromSameState(String engine, long seed) throws IOException {
         try (NodeStorage from = open(engine, "from");
                 NodeStorage to = open(engine, "to")) {
             Sample sample = new Sample(from.state(), seed, 40, 60).run(600);
             byte[] file;
-            try (FrameSource source = sample.capture(format)) {
-                assertThat(source.header().format()).isEqualTo(format);
+            try (FrameSource source = sample.capture()) {
                 file = Snapshots.file(source);
             }
             try (StateInstall install = to.install()) {
@@ -58,6 +47,24 @@ class RoundTripTest {
             assertThat(to.state().versionCount()).isEqualTo(from.state().versionCount());
             sweep(restored);
             assertSame(restored, sample.machine());
+        }
+    }
+
+    /** The file has the state of this sample, with several frames of current versions and of history. */
+    @ParameterizedTest
+    @CsvSource({"memory", "mvstore"})
+    void restoresARecordedSnapshotOfFormat1(String engine) throws IOException {
+        Sample sample = new Sample(new MemoryStateStore(), 2, 1_500, 1).fill().fill().run(20);
+        try (NodeStorage to = open(engine, "to")) {
+            try (StateInstall install = to.install()) {
+                StateFiller filler = StateFiller.sameCluster(install.state(), Limits.DEFAULT);
+                SnapshotFile.read(new ByteArrayInputStream(Snapshots.ofFormat1("large")), filler);
+                SnapshotHeader header = filler.complete();
+                assertThat(header.format()).isEqualTo(SnapshotFormat.BY_KEY);
+                assertThat(List.of(header.liveEntries(), header.historyEntries())).allMatch(entries -> entries > 1024);
+                install.complete(header.slot(), new TreeMap<>());
+            }
+            assertSame(new StateMachine(to.state(), Limits.DEFAULT), sample.machine());
         }
     }
 
@@ -124,23 +131,10 @@ class RoundTripTest {
         assertSame(new StateMachine(to, Limits.DEFAULT), empty);
     }
 
-    @ParameterizedTest
-    @CsvSource({"9,BY_KEY", "10,BY_REVISION"})
-    void usesOnlyAFormatThatAllMembersCanRead(int featureLevel, SnapshotFormat expected) {
-        var configurations = new TreeMap<Long, Configuration>();
-        configurations.put(1L, new Configuration(2, List.of(Sample.member(1)), List.of(), featureLevel));
-        try (var state = new Sample(new MemoryStateStore(), 1, 1, 1).machine().capture()) {
-            SnapshotHeader header = SnapshotHeader.of(state, Sample.GENESIS, configurations, Limits.DEFAULT, 1, 1);
-            assertThat(header.format()).isEqualTo(expected);
-            assertThat(header.readableWith(SnapshotFormat.NEWEST).format()).isEqualTo(expected);
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void resumesTransferAfterDamagedFrame(SnapshotFormat format) {
+    @Test
+    void resumesTransferAfterDamagedFrame() {
         Sample sample = new Sample(new MemoryStateStore(), 8, 3_000, 500).fill().run(200);
-        try (FrameSource source = sample.capture(format)) {
+        try (FrameSource source = sample.capture()) {
             MemoryStateStore to = new MemoryStateStore();
             StateFiller filler = StateFiller.sameCluster(to.sink(), Limits.DEFAULT);
             SnapshotReader reader = new SnapshotReader(filler);
@@ -211,16 +205,15 @@ class RoundTripTest {
         return StorageEngines.named(engine).open(directory.resolve(name), StorageOptions.defaults());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void authorsTravelBesideTheTables(SnapshotFormat format) throws IOException {
+    @Test
+    void authorsTravelBesideTheTables() throws IOException {
         Sample sample = new Sample(new MemoryStateStore(), 1, 1, 1).writeAsUsers(2000);
         MemoryStateStore to = new MemoryStateStore();
         StateFiller filler = StateFiller.otherCluster(to.sink(), Limits.DEFAULT);
-        SnapshotFile.read(new ByteArrayInputStream(Snapshots.file(sample.capture(format))), filler);
+        SnapshotFile.read(new ByteArrayInputStream(Snapshots.file(sample.capture())), filler);
 
         assertThat(filler.complete().sessionBytes())
-                .as("what older releases read")
+                .as("the tables")
                 .isLessThan(1000);
         StateMachine restored = new StateMachine(to, Limits.DEFAULT);
         for (int user = 0; user < 2000; user++) {

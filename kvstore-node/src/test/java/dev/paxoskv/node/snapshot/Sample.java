@@ -46,7 +46,7 @@ final class Sample {
     }
 
     private static Configuration configuration(long epoch, Member... members) {
-        return new Configuration(epoch, List.of(members), List.of(), SnapshotFormat.BY_REVISION_LEVEL);
+        return new Configuration(epoch, List.of(members), List.of(), 10);
     }
 
     static Member member(long id) {
@@ -114,14 +114,10 @@ final class Sample {
 
     /** Returns a snapshot of the current state. */
     CapturedFrames capture() {
-        return capture(SnapshotFormat.NEWEST);
-    }
-
-    CapturedFrames capture(SnapshotFormat format) {
         var state = machine.capture();
         var configurations = new TreeMap<>(CONFIGURATIONS.headMap(state.appliedSlot() + 1));
         SnapshotHeader header =
                 SnapshotHeader.of(state, GENESIS, configurations, Limits.DEFAULT, random.nextLong(), 1_000);
-        return new CapturedFrames(state, header.readableWith(format));
+        return new CapturedFrames(state, header);
     }
 }

@@ -6,7 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Fuzz targets for snapshots: damaged files, invalid content with valid checksums, and positions from other members. */
 public final class SnapshotTargets {
@@ -18,9 +17,7 @@ public final class SnapshotTargets {
     /** Returns all targets. */
     public static List<FuzzTarget> all() {
         Sample sample = new Sample(new MemoryStateStore(), 1, 10, 30).run(60);
-        List<byte[]> files = Stream.of(SnapshotFormat.values())
-                .map(format -> Snapshots.file(sample.capture(format)))
-                .toList();
+        List<byte[]> files = List.of(Snapshots.ofFormat1("small"), Snapshots.file(sample.capture()));
         return List.of(
                 new FuzzTarget(
                         "snapshot file",

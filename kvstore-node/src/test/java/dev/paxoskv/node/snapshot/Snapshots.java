@@ -1,6 +1,12 @@
 package dev.paxoskv.node.snapshot;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
 
 /** Writes snapshots to arrays, for tests. */
 final class Snapshots {
@@ -14,5 +20,15 @@ final class Snapshots {
             file.writeBytes(part.toArray());
         }
         return file.toByteArray();
+    }
+
+    /** Returns a recorded file of format 1: {@code small} or {@code large}. */
+    static byte[] ofFormat1(String name) {
+        Path file = Path.of("src/test/resources/snapshots", "format-1-" + name + ".gz");
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            return in.readAllBytes();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 }

@@ -38,7 +38,6 @@ import dev.paxoskv.node.service.Members;
 import dev.paxoskv.node.service.RequestContext;
 import dev.paxoskv.node.service.members.MemberChanges;
 import dev.paxoskv.node.snapshot.Rope;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Status;
@@ -233,7 +232,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
         snapshots.begin(observer).stream(
-                context -> maintenance.snapshot(context, SnapshotFormat.NEWEST).thenApply(this::messages));
+                context -> maintenance.snapshot(context).thenApply(this::messages));
     }
 
     private StreamedAnswer.Source<Maintenance.SnapshotPart, SnapshotResponse> messages(Maintenance.Snapshot snapshot) {

@@ -58,11 +58,10 @@ class SnapshotRouteTest extends HttpTestBase {
         store.lastSnapshotClosed().get(60, TimeUnit.SECONDS);
     }
 
-    /** The command line of older releases verifies the response, and knows only the first format. */
     @Test
-    void sendsANewerFormatOnlyOnRequest() throws IOException {
-        assertThat(formatOf("")).isEqualTo(SnapshotFormat.BY_KEY);
-        assertThat(formatOf("?max_format=1")).isEqualTo(SnapshotFormat.BY_KEY);
+    void sendsFormat2UnlessTheClientCannotReadIt() throws IOException {
+        assertThat(formatOf("")).isEqualTo(SnapshotFormat.BY_REVISION);
+        request().get(SNAPSHOT + "?max_format=1").then().statusCode(400);
         assertThat(formatOf("?max_format=2")).isEqualTo(SnapshotFormat.BY_REVISION);
         assertThat(formatOf("?max_format=99")).isEqualTo(SnapshotFormat.NEWEST);
         request().get(SNAPSHOT + "?max_format=new").then().statusCode(400);

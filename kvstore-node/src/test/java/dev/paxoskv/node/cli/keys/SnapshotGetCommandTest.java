@@ -14,7 +14,6 @@ import dev.paxoskv.node.cli.offline.BucketPolicy;
 import dev.paxoskv.node.cli.offline.FakeBucket;
 import dev.paxoskv.node.cluster.SmallFileSystem;
 import dev.paxoskv.node.kubernetes.Examples;
-import dev.paxoskv.node.snapshot.SnapshotFormat;
 import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
@@ -29,8 +28,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The commands that read keys from a snapshot or an archive without a cluster. */
 class SnapshotGetCommandTest {
@@ -83,10 +80,9 @@ class SnapshotGetCommandTest {
         return run.errors();
     }
 
-    @ParameterizedTest
-    @EnumSource(SnapshotFormat.class)
-    void readsEachRevisionOfTheHistoryAndNoOther(SnapshotFormat format) throws IOException {
-        Files.copy(cluster.snapshot(format), directory.resolve("saved"));
+    @Test
+    void readsEachRevisionOfTheHistoryAndNoOther() throws IOException {
+        Files.copy(cluster.snapshot(), directory.resolve("saved"));
         String get = "snapshot get ~/saved --work-dir ~/work --prefix a/";
 
         assertThat(done(get)).isEqualTo("a/1\tsecond\na/10\tten\n").isEqualTo(done(get + " --at 7"));

@@ -2,6 +2,7 @@ package dev.paxoskv.node.api.rest.v1.admin;
 
 import dev.paxoskv.node.api.rest.request.ChunkedAnswer;
 import dev.paxoskv.node.api.rest.request.Exchange;
+import dev.paxoskv.node.api.rest.request.Problem;
 import dev.paxoskv.node.service.Maintenance;
 import dev.paxoskv.node.service.Maintenance.SnapshotPart;
 import dev.paxoskv.node.service.Services;
@@ -16,13 +17,18 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code GET /api/v1/admin/snapshot}: the whole store in the format of snapshot files. A raw route, because it is a stream. */
 public record SnapshotRoute(Services services) {
-    /** Sends a snapshot. A client that names no format gets the first one, because older command lines read no other. */
+    /** Sends a snapshot, unless the client says that it cannot read its format. */
     public void send(Exchange exchange) {
-        long format = exchange.onlyReads().target().positive("max_format", SnapshotFormat.BY_KEY.number());
+        int format = SnapshotFormat.NEWEST.number();
+        long readable = exchange.onlyReads().target().positive("max_format", format);
+        if (readable < format) {
+            throw Problem.invalid("max_format is " + readable + ", but snapshots have format " + format
+                    + ". Omit the parameter, and read the snapshot with this version of paxoskv");
+        }
         exchange.when(
                 exchange.target().flag("rescue")
-                        ? services.maintenance().rescue(exchange.context(), SnapshotFormat.upTo(format))
-                        : services.maintenance().snapshot(exchange.context(), SnapshotFormat.upTo(format)),
+                        ? services.maintenance().rescue(exchange.context())
+                        : services.maintenance().snapshot(exchange.context()),
                 snapshot -> new Download(exchange, snapshot).start());
     }
 
