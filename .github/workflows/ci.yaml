@@ -64,7 +64,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          fetch-depth: 0 # the upgrade tests build the releases from the history
+          fetch-depth: 0 # the upgrade tests build two releases from the history
       - uses: ./.github/actions/prepare
       - run: .ci/as-root .ci/run --part ${{ matrix.part }}
 

@@ -12,8 +12,6 @@ from machines.programs import NativeTarball
 from machines.qemu import SYSTEMD, booted
 from machines.workspace import Workspace
 
-OLD_UNIT = Path(__file__).with_name("paxoskv-0.4.service")
-INSTALLED_UNIT = "/etc/systemd/system/paxoskv.service"
 PAGE = "src-docs/operations/install-on-servers.md"
 
 
@@ -24,11 +22,6 @@ def installation_commands(tarball: Path) -> str:
         raise Failure(f"{PAGE} has no commands")
     # Between releases, the manual names the previous version.
     return re.sub(r"paxoskv-\d+\.\d+\.\d+", tarball.name.split("-linux-")[0], block[1]).replace("sudo ", "")
-
-
-def directives(unit: str) -> list[str]:
-    """The lines that affect the service."""
-    return re.findall(r"(?m)^(?!Documentation=)\w+=.*", unit)
 
 
 class Service(Node):
@@ -71,7 +64,7 @@ class Service(Node):
 
 
 def check_service(system: System, work: Workspace, jvm_tarball: Path, native_tarball: Path) -> None:
-    for file in (jvm_tarball, jvm_tarball.with_name("SHA256SUMS"), OLD_UNIT):
+    for file in (jvm_tarball, jvm_tarball.with_name("SHA256SUMS")):
         shutil.copy(file, work.files)
     NativeTarball(native_tarball, work.files)
     (place,) = work.add_cluster("cluster", ["/var/lib/paxoskv"])
@@ -80,9 +73,6 @@ def check_service(system: System, work: Workspace, jvm_tarball: Path, native_tar
         service = Service(machine, "the service", place, work.etc)
         service.configure()
         written: dict[str, str] = {}
-        service.serve_and_stop("the JVM with its unit", written)
-        if directives(machine.run(f"cat {INSTALLED_UNIT}")) != directives(OLD_UNIT.read_text()):
-            machine.run(f"cp /mnt/{OLD_UNIT.name} {INSTALLED_UNIT}; systemctl daemon-reload")
-            service.serve_and_stop("the JVM with the unit of 0.4", written)
+        service.serve_and_stop("the JVM", written)
         machine.run("ln -sfn /mnt/native /opt/paxoskv")
-        service.serve_and_stop("the native executable with the unit of 0.4", written)
+        service.serve_and_stop("the native executable", written)

@@ -12,9 +12,6 @@ import (
 )
 
 var releases = map[string]string{
-	"0.2.0": "04b18252ec0df40f4624c27668b8d6da83d0203a",
-	"0.3.0": "039cfb607ce3ec98affaa5680982a2a5d0336fa8",
-	"0.4.0": "daab74b12d87f09bf7558a0807032c398ad94daa",
 	"0.5.0": "2d8d786d0b67b92036e015ade096ace7c7bc2889",
 }
 

@@ -3,7 +3,6 @@ package dev.paxoskv.node.clients;
 import static dev.paxoskv.node.cluster.TestCluster.PATIENCE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.client.Keys;
 import dev.paxoskv.client.PaxosKvClient;
@@ -11,11 +10,8 @@ import dev.paxoskv.client.Watch;
 import dev.paxoskv.client.WatchOptions;
 import dev.paxoskv.client.model.WatchEvent;
 import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.Member;
-import dev.paxoskv.node.cluster.PackagedProgram;
-import dev.paxoskv.node.cluster.PreviousBuild;
 import dev.paxoskv.node.cluster.TestCluster;
 import dev.paxoskv.node.simulation.Tier;
 import java.io.IOException;
@@ -23,7 +19,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,45 +158,5 @@ class ExactlyOnceIT {
 
     private static CommandLineRun run(String command, String endpoint, byte... input) {
         return CommandLineRun.withInput(input, (command + " --endpoints " + endpoint).split(" ", -1));
-    }
-
-    @Test
-    @Tag("full")
-    void anOlderAndAMixedClusterRefuseTheOptionAndKeepServing() throws Exception {
-        Optional<Path> release = PreviousBuild.FIFTH.launcher();
-        assumeTrue(release.isPresent(), "skipped: needs the git history");
-        try (TestCluster cluster =
-                TestCluster.in(directory).launchedBy(release.get()).build(3)) {
-            assertRefusesAndServes(cluster.start().member(0));
-
-            upgrade(cluster, cluster.members().subList(0, 2));
-            assertRefusesAndServes(cluster.member(0));
-            assertRefusesAndServes(cluster.member(2));
-
-            upgrade(cluster, List.of(cluster.member(2)));
-            try (PaxosKvClient kv = Writers.connect(cluster.member(2).http().url())) {
-                kv.put("refused", "no more");
-                assertThat(kv.history("refused")).hasSize(1);
-            }
-        }
-    }
-
-    private static void upgrade(TestCluster cluster, List<Member> members) {
-        members.forEach(
-                member -> member.process().launchedBy(PackagedProgram.LAUNCHER).kill());
-        cluster.start();
-    }
-
-    private static void assertRefusesAndServes(Member member) {
-        CommandLineRun refused =
-                run("put refused 1 --exactly-once", member.http().url());
-        assertThat(refused.exitCode()).as("%s", refused.errors()).isEqualTo(ExitCode.UNAVAILABLE);
-        assertThat(refused.errors()).containsIgnoringCase("upgrade").doesNotContain("unknown");
-        try (PaxosKvClient kv =
-                PaxosKvClient.builder(member.http().url()).retryFor(PATIENCE).build()) {
-            assertThat(kv.put("plain", "1")).isPositive();
-            assertThat(kv.get("refused")).isEmpty();
-            assertThat(kv.leases().ids()).isEmpty();
-        }
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,11 +19,6 @@ import java.util.stream.Stream;
  * @param control whether it has the client of a release, whose failures show if a fault is new, and fail no test
  */
 record Program(String name, Language language, boolean control, List<String> command) {
-    static final String PYTHON_0_2 = "PYTHON_0.2";
-    static final String PYTHON_0_3 = "PYTHON_0.3";
-    static final String JAVA_0_2 = "JAVA_0.2";
-    static final String JAVA_0_3 = "JAVA_0.3";
-
     private static final Path TEST_CLASSES = Path.of("target/test-classes").toAbsolutePath();
     private static final Path SCRIPTS = Path.of("src/test/resources/clients").toAbsolutePath();
     private static final Path PYTHON_SOURCES = Path.of("clients/python/src").toAbsolutePath();
@@ -58,40 +53,30 @@ record Program(String name, Language language, boolean control, List<String> com
         return new Program("PYTHON_" + runtime, Language.PYTHON, false, python(interpreter, PYTHON_SOURCES, runtime));
     }
 
-    /** Earlier clients cannot renew their token. */
     private static List<Program> released(Path directory) throws IOException {
-        List<Program> controls = new ArrayList<>();
-        for (var release : Map.of(PYTHON_0_2, PreviousBuild.FOURTH, PYTHON_0_3, PreviousBuild.FIFTH)
-                .entrySet()) {
-            Path home = Files.createDirectories(directory.resolve(release.getKey()));
-            String extract = "git show $0:kvstore-node/clients/python/paxoskv.py >\"$1/paxoskv.py\"";
-            if (Commands.succeeds("sh", "-c", extract, release.getValue().commit(), home.toString())) {
-                controls.add(new Program(release.getKey(), Language.PYTHON, true, python("python3", home, "threads")));
-            } else {
-                System.out.println("skipped: " + release.getKey() + " needs the git history");
-            }
+        Path home = Files.createDirectories(directory.resolve("released"));
+        String extract = "git show $0:kvstore-node/clients/python/paxoskv.py >\"$1/paxoskv.py\"";
+        if (!Commands.succeeds("sh", "-c", extract, PreviousBuild.LATEST.commit(), home.toString())) {
+            System.out.println("skipped: the released Python client needs the git history");
+            return List.of();
         }
-        return controls;
+        return List.of(new Program("PYTHON_released", Language.PYTHON, true, python("python3", home, "threads")));
     }
 
-    /** The same application runs with the client and the libraries of a release. */
+    /** The same application runs with the client and the libraries of the last release. */
     private static List<Program> releasedJava() throws IOException {
-        List<Program> controls = new ArrayList<>();
+        Optional<Path> launcher;
         try {
-            for (var release : Map.of(JAVA_0_2, PreviousBuild.FOURTH, JAVA_0_3, PreviousBuild.FIFTH)
-                    .entrySet()) {
-                release.getValue()
-                        .launcher()
-                        .map(launcher -> launcher.resolveSibling("../../kvstore-node/target/quarkus-app/lib/main/*"))
-                        .ifPresentOrElse(
-                                jars -> controls.add(new Program(
-                                        release.getKey(), Language.JAVA, true, java(TEST_CLASSES + ":" + jars))),
-                                () -> System.out.println("skipped: " + release.getKey() + " needs the git history"));
-            }
+            launcher = PreviousBuild.LATEST.launcher();
         } catch (InterruptedException interrupted) {
             throw new IOException("the build of a release was interrupted", interrupted);
         }
-        return controls;
+        if (launcher.isEmpty()) {
+            System.out.println("skipped: the released Java client needs the git history");
+            return List.of();
+        }
+        Path jars = launcher.get().resolveSibling("../../kvstore-node/target/quarkus-app/lib/main/*");
+        return List.of(new Program("JAVA_released", Language.JAVA, true, java(TEST_CLASSES + ":" + jars)));
     }
 
     private static List<String> java(String classPath) {

@@ -287,14 +287,6 @@ final class Trial implements AutoCloseable {
             assertThat(application.events("slow", "change")).isEqualTo(revisions);
         });
         settle(TestCluster.PATIENCE);
-        for (Application application : applications) {
-            if (application.program().name().equals(Program.PYTHON_0_2)) {
-                assertThat(application.events("slow", "change")).isEqualTo(revisions);
-            } else if (List.of(Program.PYTHON_0_3, Program.JAVA_0_3)
-                    .contains(application.program().name())) {
-                assertThat(application.events("slow", "ended")).containsExactly("compacted");
-            }
-        }
     }
 
     /** Expects that lost leases and locks end, although their owners never release them. */

@@ -13,13 +13,10 @@ import java.util.concurrent.TimeUnit;
  * @param commit the commit of the release in this repository
  */
 public record PreviousBuild(String commit) {
-    static final PreviousBuild FIRST = new PreviousBuild("6ede42f4dd79e7010abf071cbeb2abef211d2a95");
-    static final PreviousBuild SECOND = new PreviousBuild("e026921d2843d0bac0ca4017ac6b98f23ac0e93a");
-    static final PreviousBuild THIRD = new PreviousBuild("2a2e3c3fe4ab2eae69ceaead4a6929c65e831ec2");
-    public static final PreviousBuild FOURTH = new PreviousBuild("04b18252ec0df40f4624c27668b8d6da83d0203a");
-    public static final PreviousBuild FIFTH = new PreviousBuild("039cfb607ce3ec98affaa5680982a2a5d0336fa8");
-    static final PreviousBuild SIXTH = new PreviousBuild("daab74b12d87f09bf7558a0807032c398ad94daa");
-    static final PreviousBuild LATEST = new PreviousBuild("2d8d786d0b67b92036e015ade096ace7c7bc2889");
+    /** Release 0.2.0, which cannot run beside this version. */
+    static final PreviousBuild UNSUPPORTED = new PreviousBuild("04b18252ec0df40f4624c27668b8d6da83d0203a");
+
+    public static final PreviousBuild LATEST = new PreviousBuild("2d8d786d0b67b92036e015ade096ace7c7bc2889");
 
     private static final long MINUTES = 30;
     private static final Path LOG = PackagedProgram.ROOT.resolve("kvstore-node/target/previous-build.log");

@@ -5,19 +5,18 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.faults.FailoverLoad;
 import dev.paxoskv.node.paxos.message.Envelope;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes of a {@linkplain PreviousBuild release} are upgraded one by one, on their data, while clients write to all of
- * them. No write may fail or be lost. At the end, all nodes must have the same data, including old revisions. The new build
- * restores a snapshot of the old one.
+ * Upgrades three nodes of a {@linkplain PreviousBuild release} on their data. No write may fail or be lost. At the end, all nodes
+ * must have the same data, including old revisions. The new build restores a snapshot of the old one.
  */
 @Tag("full")
 class UpgradeIT {
@@ -27,82 +26,81 @@ class UpgradeIT {
     @TempDir
     Path directory;
 
+    private int commands;
+
+    /** A cluster with one founder, like each one of the operator, has level 11 in the release. */
     @Test
-    void noRequestFailsDuringAnUpgradeFromTheLatestRelease() throws Exception {
-        upgradeFrom(PreviousBuild.LATEST, 17, this::assertCommandLineWorks);
-    }
-
-    @Test
-    void noRequestFailsDuringAnUpgradeFromTheSixthRelease() throws Exception {
-        upgradeFrom(PreviousBuild.SIXTH, this::assertCommandLineWorks);
-    }
-
-    @Test
-    void noRequestFailsDuringAnUpgradeFromTheFifthRelease() throws Exception {
-        upgradeFrom(PreviousBuild.FIFTH, this::assertCommandLineWorks);
-    }
-
-    @Test
-    void noRequestFailsDuringAnUpgradeFromTheFourthRelease() throws Exception {
-        upgradeFrom(PreviousBuild.FOURTH, this::assertCommandLineWorks);
-    }
-
-    @Test
-    void noRequestFailsDuringAnUpgradeFromTheThirdRelease() throws Exception {
-        upgradeFrom(PreviousBuild.THIRD, this::assertCommandLineWorks);
-    }
-
-    @Test
-    void noRequestFailsDuringAnUpgradeFromTheSecondRelease() throws Exception {
-        upgradeFrom(PreviousBuild.SECOND, this::assertCommandLineWorks);
-    }
-
-    /** This release has an older format of the data directory. */
-    @Test
-    void noRequestFailsDuringAnUpgradeFromTheFirstRelease() throws Exception {
-        upgradeFrom(PreviousBuild.FIRST, (previous, upgraded) -> {
-            assertCommandLineWorks(previous, upgraded);
-            assertRejectsData(previous, upgraded);
-        });
-    }
-
-    private void upgradeFrom(PreviousBuild release, BiConsumer<Path, Member> afterwards) throws Exception {
-        upgradeFrom(release, Envelope.PROTOCOL_VERSION, afterwards);
-    }
-
-    /**
-     * @param level the feature level after the upgrade, which keeps a higher level that the cluster started with
-     * @param afterwards checks the release's launcher with an upgraded member
-     */
-    private void upgradeFrom(PreviousBuild release, int level, BiConsumer<Path, Member> afterwards) throws Exception {
-        Optional<Path> previous = release.launcher();
-        if (previous.isEmpty()) {
-            System.out.println("UpgradeIT is skipped: git history without commit " + release.commit());
-        }
-        assumeTrue(previous.isPresent(), "git history without commit " + release.commit());
-        try (TestCluster cluster = TestCluster.in(directory)
-                .launchedBy(previous.get())
-                .with("PAXOSKV_REQUEST_TIMEOUT", "1m") // for slow machines
-                .with("PAXOSKV_COMPACTION_RETENTION", "0s") // the judge reads every revision
-                .with("PAXOSKV_COMPACTION_MAX_REVISIONS", "0")
-                .build(3)) {
+    void noRequestFailsDuringARollingUpgradeAndItsRollback() throws Exception {
+        Path previous = launcherOf(PreviousBuild.LATEST);
+        try (TestCluster cluster = nodesOf(previous).build(1)) {
             cluster.start();
+            addVoter(cluster, previous);
+            addVoter(cluster, previous);
+            awaitFeatureLevel(cluster, 11);
             FailoverLoad load = new FailoverLoad(cluster.members());
             try (load) {
                 awaitWrites(load);
                 cluster.member(0).http().snapshot(oldSnapshot());
-                for (Member member : leaderLast(cluster)) {
-                    upgrade(member);
-                    awaitWrites(load);
-                }
-                awaitFeatureLevel(cluster, level);
+                roll(cluster, PackagedProgram.LAUNCHER, load);
+                awaitFeatureLevel(cluster, Envelope.PROTOCOL_VERSION);
+                assertCommandLineWorks(previous, cluster.member(0));
                 awaitWrites(load);
+                roll(cluster, previous, load);
             }
             cluster.awaitLevel();
             assertThat(load.judge()).isEmpty();
-            afterwards.accept(previous.get(), cluster.member(0));
+            awaitFeatureLevel(cluster, Envelope.PROTOCOL_VERSION);
         }
         assertRestoresOldSnapshot();
+    }
+
+    @Test
+    void stoppedMembersOfAnOlderReleaseStartWithThisVersion() throws Exception {
+        try (TestCluster cluster = nodesOf(launcherOf(PreviousBuild.UNSUPPORTED)).build(3)) {
+            cluster.start();
+            awaitFeatureLevel(cluster, 11);
+            FailoverLoad load = new FailoverLoad(cluster.members());
+            try (load) {
+                awaitWrites(load);
+                cluster.member(0).http().snapshot(oldSnapshot());
+            }
+            for (Member member : cluster.members()) {
+                member.process().terminate();
+                assertThat(member.process().awaitEnd(TestCluster.PATIENCE)).isEqualTo(143);
+                member.process().launchedBy(PackagedProgram.LAUNCHER);
+            }
+
+            cluster.start();
+
+            awaitFeatureLevel(cluster, Envelope.PROTOCOL_VERSION);
+            cluster.awaitLevel();
+            assertThat(load.judge()).isEmpty();
+            run(PackagedProgram.LAUNCHER, cluster.member(0), "put", "upgraded", "yes", "--exactly-once");
+            assertThat(run(PackagedProgram.LAUNCHER, cluster.member(1), "get", "upgraded")).contains("yes");
+        }
+        assertRestoresOldSnapshot();
+    }
+
+    private static Path launcherOf(PreviousBuild release) throws IOException, InterruptedException {
+        Optional<Path> launcher = release.launcher();
+        assumeTrue(launcher.isPresent(), "skipped: the git history lacks commit " + release.commit());
+        return launcher.get();
+    }
+
+    private TestCluster.Builder nodesOf(Path launcher) {
+        return TestCluster.in(directory)
+                .launchedBy(launcher)
+                .with("PAXOSKV_REQUEST_TIMEOUT", "1m") // for slow machines
+                .with("PAXOSKV_COMPACTION_RETENTION", "0s") // the judge reads every revision
+                .with("PAXOSKV_COMPACTION_MAX_REVISIONS", "0");
+    }
+
+    private void addVoter(TestCluster cluster, Path launcher) {
+        Member joining = cluster.newcomer(cluster.members().size(), NodePorts.free(1).getFirst());
+        joining.process().start().await("the new node answers", () -> joining.http().status().has("name"));
+        run(launcher, cluster.member(0), "member", "add", joining.http().url(), "--voter");
+        joining.awaitReady();
+        cluster.members().add(joining);
     }
 
     private Path oldSnapshot() {
@@ -136,21 +134,13 @@ class UpgradeIT {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.add("--endpoints=http://127.0.0.1:" + member.ports().http());
         arguments.add("--timeout=60");
-        try (NodeProcess process = new NodeProcess(arguments, directory.resolve(String.join("-", command) + ".log"))) {
+        try (NodeProcess process = new NodeProcess(arguments, directory.resolve("command-" + ++commands + ".log"))) {
             process.launchedBy(launcher).start();
             assertThat(process.awaitEnd(TestCluster.PATIENCE))
                     .as(process::output)
                     .isZero();
             return process.output();
         }
-    }
-
-    private static void assertRejectsData(Path previous, Member upgraded) {
-        upgraded.process().terminate();
-        assertThat(upgraded.process().awaitEnd(TestCluster.PATIENCE)).isZero();
-        upgraded.process().launchedBy(previous).start();
-        assertThat(upgraded.process().awaitEnd(TestCluster.PATIENCE)).isEqualTo(1);
-        assertThat(upgraded.process().output()).contains("has format");
     }
 
     /** The order of the upgrade guide. */
@@ -162,11 +152,15 @@ class UpgradeIT {
         return order;
     }
 
-    private static void upgrade(Member member) {
-        member.process().terminate();
-        assertThat(member.process().awaitEnd(TestCluster.PATIENCE)).isIn(0, 143); // 143 up to 0.4.0
-        member.process().launchedBy(PackagedProgram.LAUNCHER).start();
-        member.awaitReady();
+    /** Restarts one member at a time with another build. */
+    private static void roll(TestCluster cluster, Path launcher, FailoverLoad load) {
+        for (Member member : leaderLast(cluster)) {
+            member.process().terminate();
+            assertThat(member.process().awaitEnd(TestCluster.PATIENCE)).isZero();
+            member.process().launchedBy(launcher).start();
+            member.awaitReady();
+            awaitWrites(load);
+        }
     }
 
     private static void awaitWrites(FailoverLoad load) {
@@ -178,7 +172,6 @@ class UpgradeIT {
         assertThat(load.violations()).isEmpty();
     }
 
-    /** The cluster uses new features only when all nodes support them. */
     private static void awaitFeatureLevel(TestCluster cluster, int level) {
         Await.until(
                 "all nodes are at feature level " + level,

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class FaultCluster implements AutoCloseable {
     static final int SIZE = Integer.getInteger("faults.members", 3);
 
-    /** The launcher of an older release for the second node; empty for none. */
+    /** The launcher of the last release for the second node; empty for none. */
     private static final String OLD = System.getProperty("faults.old", "");
 
     /** Whether members and clients use TLS. */
@@ -72,7 +72,7 @@ final class FaultCluster implements AutoCloseable {
         if (mixed && node.index() % 2 == 1) {
             node.process().with(NativeExecutable.VARIABLE, "");
         }
-        if (runsOldBuild(node.index())) {
+        if (node.index() == 1 && !OLD.isEmpty()) {
             node.process().with(NativeExecutable.VARIABLE, "").launchedBy(Path.of(OLD));
         }
     }
@@ -229,10 +229,5 @@ final class FaultCluster implements AutoCloseable {
         cluster.close();
         disks.values().forEach(NodeDisk::close);
         disks.clear();
-    }
-
-    /** Whether this member runs the build of the property {@code faults.old}. */
-    static boolean runsOldBuild(int index) {
-        return index == 1 && !OLD.isEmpty();
     }
 }

@@ -123,7 +123,7 @@ final class FaultInjector {
         for (Member member : cluster.members()) {
             member.process().terminate();
             int exitCode = member.process().awaitEnd(FaultCluster.PATIENCE);
-            if (exitCode != 0 && !(exitCode == 143 && FaultCluster.runsOldBuild(member.index()))) {
+            if (exitCode != 0) {
                 throw new IllegalStateException(member.name() + " ended with exit code " + exitCode + " after SIGTERM");
             }
             member.process().start();
