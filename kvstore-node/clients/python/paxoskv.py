@@ -2249,17 +2249,15 @@ class _Follower:
         return None
 
     def _open(self, request: _Request) -> _Answer:
-        deadline = _Deadline(request.timeout or self._transport.timeout)
         answer = self._transport.send(replace(request, doubt=lambda each: self._is_foreign(each.cluster))).checked()
         if answer.stream is None:
             raise answer.unexpected("is no stream of events")
         try:
-            found = answer.cluster or self._cluster_of_older_node(answer, deadline)
-            self._require_cluster(found)
+            self._require_cluster(answer.cluster)
         except BaseException:
             answer.stream.close()
             raise
-        self._cluster = self._cluster or found
+        self._cluster = self._cluster or answer.cluster
         return answer
 
     def _require_cluster(self, found: str) -> None:
@@ -2268,14 +2266,6 @@ class _Follower:
 
     def _is_foreign(self, cluster: str) -> bool:
         return bool(self._cluster and cluster and cluster != self._cluster)
-
-    def _cluster_of_older_node(self, answer: _Answer, deadline: _Deadline) -> str:
-        """The streams of 04b18252 and earlier releases name the revision of the store, but not the cluster."""
-        if "X-KV-Revision" not in answer.headers:
-            return ""
-        request = replace(self._probe, path="/api/v1/cluster", first=answer.target, timeout=deadline.left())
-        status = self._transport.send(request)
-        return str(status.json().get("cluster_id") or "") if status.status == 200 else ""
 
     def _read(self, answer: _Answer) -> Iterator[list[Change]]:
         assert answer.stream is not None
@@ -2391,7 +2381,7 @@ _RELEASE_SECONDS = 5.0
 
 
 def _for_lease(request: _Request, ttl: int, timeout: float) -> _Request:
-    """Leaves time to ask all members within a TTL. An older node of another cluster would deny the lease."""
+    """Leaves time to ask all members within a TTL. A 401 or a 404 counts only if no member knows better."""
     return replace(
         request,
         repeatable=True,
@@ -2633,13 +2623,10 @@ class _Session:
 
     def _open(self, timeout: float) -> _Answer:
         def refuses(answer: _Answer) -> bool:
-            return answer.status == 404 or answer.code == "sessions_unavailable"
+            return answer.code == "sessions_unavailable"
 
         request = _post("/api/v1/sessions", {"ttl": str(self.ttl)}, repeatable=True)
         answer = self._transport.send(replace(request, timeout=timeout, doubt=refuses))
-        if answer.code == "path_not_found" and not answer.endpoint.path:
-            reason = f"{answer.endpoint.url} is too old for exactly_once, so nothing was written; upgrade all members"
-            raise KVError(reason, answer.status, "sessions_unavailable")
         self._id = answer.json()["id"]
         return answer
 
@@ -2754,7 +2741,6 @@ class _SessionWrite:
 # ===== _undo.py
 
 _MAX_DIFF_PAGE_SIZE = 1000
-_UNDOING = {"created": "delete", "changed": "reset", "deleted": "restore"}
 
 
 @dataclass(frozen=True)
@@ -2803,7 +2789,7 @@ class Diff:
         return (_difference_of_json(item) for page in self._pages() for item in page["items"])
 
     def is_atomic(self) -> bool:
-        """Whether a revert is one transaction, which it never is with older nodes. Requests all pages."""
+        """Whether a revert is one transaction. Requests all pages."""
         return any(page.get("atomic") for page in self._pages())
 
     def _pages(self) -> Iterator[Any]:
@@ -2882,10 +2868,7 @@ class _Undo:
 def _difference_of_json(item: dict[str, Any]) -> Difference:
     key = _field(item, "key")
     before, after = (_entry_of_json(item[side], key) if item.get(side) else None for side in ("before", "after"))
-    # Older nodes send no action.
-    leased = any(entry and entry.lease for entry in (before, after))
-    action = item.get("action") or ("skip" if leased else _UNDOING[item["change"]])
-    return Difference(key, item["change"], action, before, after)
+    return Difference(key, item["change"], item["action"], before, after)
 
 
 def _revert(transport: _Transport, diff: Diff) -> RevertResult:

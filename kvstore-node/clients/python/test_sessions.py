@@ -124,11 +124,6 @@ class SessionTest(WithMembers):
         self.all_answer(lambda method, path: None)
         self.assertEqual((3, ["1/2/1", "1/1/1"], {}), (slow.result(LIMIT), self.attempts, self.sessions))
 
-    def test_an_older_cluster_gets_no_write(self) -> None:
-        self.all_answer(lambda method, path: problem(404, "path_not_found") if "sessions" in path else None)
-        error = started(self.client.put, "k", "v").result(LIMIT)
-        self.assertEqual((KVError, "sessions_unavailable", {}), (type(error), error.code, self.node.data))
-
     def test_the_first_session_waits_for_a_member_that_restarts(self) -> None:
         refusals = iter([problem(503, "sessions_unavailable")] * 4)
         self.all_answer(lambda method, path: next(refusals, None))

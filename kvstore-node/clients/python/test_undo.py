@@ -54,17 +54,6 @@ class DiffTest(WithAnswers):
         query = parse_qs(urlsplit(self.paths[0]).query)
         self.assertEqual((noon, ["-60000ms"]), (datetime.fromisoformat(query["from"][0]), query["to"]))
 
-    def test_older_nodes_name_no_action(self) -> None:
-        sides = [
-            {"change": "created", "after": STATE},
-            {"change": "changed", "before": STATE, "after": STATE},
-            {"change": "deleted", "before": STATE},
-            {"change": "deleted", "before": {**STATE, "lease": "ab"}},
-        ]
-        self.answer_with(page(*[{"key": "a", **each} for each in sides]))
-        actions = [each.action for each in self.client.diff("a", since=5)]
-        self.assertEqual(["delete", "reset", "restore", "skip"], actions)
-
     def test_invalid_arguments_send_nothing(self) -> None:
         for arguments in [
             {"prefix": "a"},

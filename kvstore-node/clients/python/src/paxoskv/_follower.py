@@ -127,17 +127,15 @@ class _Follower:
         return None
 
     def _open(self, request: _Request) -> _Answer:
-        deadline = _Deadline(request.timeout or self._transport.timeout)
         answer = self._transport.send(replace(request, doubt=lambda each: self._is_foreign(each.cluster))).checked()
         if answer.stream is None:
             raise answer.unexpected("is no stream of events")
         try:
-            found = answer.cluster or self._cluster_of_older_node(answer, deadline)
-            self._require_cluster(found)
+            self._require_cluster(answer.cluster)
         except BaseException:
             answer.stream.close()
             raise
-        self._cluster = self._cluster or found
+        self._cluster = self._cluster or answer.cluster
         return answer
 
     def _require_cluster(self, found: str) -> None:
@@ -146,14 +144,6 @@ class _Follower:
 
     def _is_foreign(self, cluster: str) -> bool:
         return bool(self._cluster and cluster and cluster != self._cluster)
-
-    def _cluster_of_older_node(self, answer: _Answer, deadline: _Deadline) -> str:
-        """The streams of 04b18252 and earlier releases name the revision of the store, but not the cluster."""
-        if "X-KV-Revision" not in answer.headers:
-            return ""
-        request = replace(self._probe, path="/api/v1/cluster", first=answer.target, timeout=deadline.left())
-        status = self._transport.send(request)
-        return str(status.json().get("cluster_id") or "") if status.status == 200 else ""
 
     def _read(self, answer: _Answer) -> Iterator[list[Change]]:
         assert answer.stream is not None

@@ -29,7 +29,7 @@ _RELEASE_SECONDS = 5.0
 
 
 def _for_lease(request: _Request, ttl: int, timeout: float) -> _Request:
-    """Leaves time to ask all members within a TTL. An older node of another cluster would deny the lease."""
+    """Leaves time to ask all members within a TTL. A 401 or a 404 counts only if no member knows better."""
     return replace(
         request,
         repeatable=True,

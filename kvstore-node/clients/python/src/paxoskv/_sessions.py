@@ -81,13 +81,10 @@ class _Session:
 
     def _open(self, timeout: float) -> _Answer:
         def refuses(answer: _Answer) -> bool:
-            return answer.status == 404 or answer.code == "sessions_unavailable"
+            return answer.code == "sessions_unavailable"
 
         request = _post("/api/v1/sessions", {"ttl": str(self.ttl)}, repeatable=True)
         answer = self._transport.send(replace(request, timeout=timeout, doubt=refuses))
-        if answer.code == "path_not_found" and not answer.endpoint.path:
-            reason = f"{answer.endpoint.url} is too old for exactly_once, so nothing was written; upgrade all members"
-            raise KVError(reason, answer.status, "sessions_unavailable")
         self._id = answer.json()["id"]
         return answer
 

@@ -12,7 +12,6 @@ from ._request import _Request
 from ._transport import _Transport
 
 _MAX_DIFF_PAGE_SIZE = 1000
-_UNDOING = {"created": "delete", "changed": "reset", "deleted": "restore"}
 
 
 @dataclass(frozen=True)
@@ -61,7 +60,7 @@ class Diff:
         return (_difference_of_json(item) for page in self._pages() for item in page["items"])
 
     def is_atomic(self) -> bool:
-        """Whether a revert is one transaction, which it never is with older nodes. Requests all pages."""
+        """Whether a revert is one transaction. Requests all pages."""
         return any(page.get("atomic") for page in self._pages())
 
     def _pages(self) -> Iterator[Any]:
@@ -140,10 +139,7 @@ class _Undo:
 def _difference_of_json(item: dict[str, Any]) -> Difference:
     key = _field(item, "key")
     before, after = (_entry_of_json(item[side], key) if item.get(side) else None for side in ("before", "after"))
-    # Older nodes send no action.
-    leased = any(entry and entry.lease for entry in (before, after))
-    action = item.get("action") or ("skip" if leased else _UNDOING[item["change"]])
-    return Difference(key, item["change"], action, before, after)
+    return Difference(key, item["change"], item["action"], before, after)
 
 
 def _revert(transport: _Transport, diff: Diff) -> RevertResult:

@@ -179,10 +179,6 @@ public final class RestSource implements ArchiveSource, AutoCloseable {
                 return reply;
             }
             try (InputStream body = reply.body()) {
-                if (reply.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-                    throw new IOException(
-                            "it has no route " + URI.create(call.target()).getPath() + "; check that it is upgraded");
-                }
                 Answer answer =
                         new Answer(endpoint, reply.status(), reply.headers(), body.readNBytes(MOST_ANSWER_BYTES));
                 throw OperationFailure.of(Problem.of(answer).asException(false));
@@ -269,7 +265,7 @@ public final class RestSource implements ArchiveSource, AutoCloseable {
                         .body()
                         .close();
             } catch (IOException | OperationFailure _) {
-                // a member that hears nothing raises an alarm too, and older versions have none
+                // a member that hears nothing raises an alarm too
             }
         }
     }

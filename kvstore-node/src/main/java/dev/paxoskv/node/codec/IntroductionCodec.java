@@ -93,7 +93,7 @@ public final class IntroductionCodec {
             throw new MalformedException("an introduction lacks a member id");
         }
         return new Introduction(
-                new MemberId(member), name(name, label), label, list(list), membership, new MemberId(pledgedTo));
+                new MemberId(member), name(name), label, list(list), membership, new MemberId(pledgedTo));
     }
 
     private static @Nullable Membership membership(IdentifyReply in) {
@@ -163,17 +163,19 @@ public final class IntroductionCodec {
         }
     }
 
-    /** Nodes before 0.4 send none, and may be of any release. */
     private static int version(int sent) {
-        return Math.max(sent, Envelope.OLDEST_VERSION);
+        if (sent < Envelope.OLDEST_VERSION) {
+            throw new MalformedException("the node does not support protocol version " + Envelope.OLDEST_VERSION
+                    + ", so it cannot form a cluster with this one; upgrade it");
+        }
+        return sent;
     }
 
-    /** Old versions do not send names. */
-    private static String name(String name, int label) {
-        if (!name.isEmpty() && !Member.isName(name)) {
+    private static String name(String name) {
+        if (!Member.isName(name)) {
             throw new MalformedException("invalid member name");
         }
-        return name.isEmpty() ? ListedPeer.name(label) : name;
+        return name;
     }
 
     private static String address(String address) {

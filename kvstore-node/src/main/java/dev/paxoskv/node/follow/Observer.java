@@ -288,7 +288,7 @@ public final class Observer implements Promotion.Evidence, AutoCloseable {
         target.remember(CutoverEvidence.newBuilder().setAttempt(stage.attempt()).setSurvey(survey));
     }
 
-    /** Adds the members that have joined since the survey, or all if release 0.3 has begun the attempt. */
+    /** Adds the members that have joined since the survey, or all if the attempt has none. */
     private boolean extendSurvey(Running voter) {
         List<Long> known =
                 survey.getMembersList().stream().map(SurveyedMember::getId).toList();

@@ -20,7 +20,6 @@ import dev.paxoskv.node.codec.CopiedUsersCodec;
 import dev.paxoskv.node.etcdclient.Store;
 import dev.paxoskv.node.etcdclient.StoreFailure;
 import dev.paxoskv.node.restclient.OperationFailure.Kind;
-import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation.ReplaceUsers;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -108,14 +107,7 @@ public record Target(Store store) implements Cutover.NewStore {
 
     @Override
     public Stage remember(CutoverEvidence.Builder evidence) {
-        try {
-            return Stage.of(conditionally(FollowGrpc.getRememberMethod(), evidence.build(), _ -> true));
-        } catch (StoreFailure failure) {
-            if (failure.code() != Status.Code.UNIMPLEMENTED) {
-                throw failure;
-            }
-            return stage(); // a member has release 0.3
-        }
+        return Stage.of(conditionally(FollowGrpc.getRememberMethod(), evidence.build(), _ -> true));
     }
 
     /** Copies while the cluster is in a stage. Returns its revision, which another follower may have raised instead. */
@@ -141,16 +133,7 @@ public record Target(Store store) implements Cutover.NewStore {
                     Kind.FAILED,
                     "etcd's users and roles have " + request.getSerializedSize() + " bytes. " + RAISE_LIMIT);
         }
-        store.atAnyMember(member -> {
-            try {
-                return member.call(FollowGrpc.getReplaceUsersMethod(), request);
-            } catch (StoreFailure failure) {
-                throw failure.code() == Status.Code.UNIMPLEMENTED
-                        ? member.failure(Status.FAILED_PRECONDITION.withDescription(
-                                ErrorCode.COPIED_USERS_UNAVAILABLE.message()))
-                        : failure;
-            }
-        });
+        store.call(FollowGrpc.getReplaceUsersMethod(), request);
     }
 
     private <Q> FollowStatus conditionally(

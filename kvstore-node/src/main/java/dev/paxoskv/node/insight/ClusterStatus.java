@@ -38,7 +38,7 @@ public record ClusterStatus(
      * A member and its answer.
      *
      * @param status null if there is none; then the error says why
-     * @param host null without a status, and from an older version
+     * @param host null without a status
      */
     public record Reported(
             Member member,
@@ -52,7 +52,7 @@ public record ClusterStatus(
         }
     }
 
-    /** The member that claims to lead with the highest ballot. An older version claims nothing, so then the node's own view counts. */
+    /** The member that claims to lead with the highest ballot. A member can decline to answer, so then the node's own view counts. */
     public Optional<Reported> leader() {
         return members.stream()
                 .filter(each -> each.status() != null && each.status().leads())

@@ -6,7 +6,6 @@ import dev.paxoskv.node.statemachine.command.RequestClass;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -14,19 +13,18 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a member has rejected or throttled in the last minute. Only members see it, because it names the classes of all tenants.
  *
  * @param limits the cause of each limit by its name, since the member that asks may have a version without that limit
  * @param classes the limits of each throttled class in words, by its name
- * @param shortages the memory that clients have waited for; null from an older member
+ * @param shortages the memory that clients have waited for
  */
 public record Pressure(
         Map<String, String> limits,
         Map<String, String> classes,
-        @Nullable List<Shortage> shortages) {
+        List<Shortage> shortages) {
     public static final Pressure NONE = new Pressure(Map.of(), Map.of(), List.of());
 
     /** On a busy node, a class also waits a little while it is below its limit. */
@@ -60,7 +58,7 @@ public record Pressure(
     /** One notice for each shortage. Only administrators may know the addresses of clients. */
     public static Stream<Alarm> waits(List<ClusterStatus.Reported> members, boolean namesClients) {
         return members.stream()
-                .flatMap(each -> Objects.requireNonNullElse(each.pressure().shortages(), List.<Shortage>of()).stream()
+                .flatMap(each -> each.pressure().shortages().stream()
                         .map(shortage -> shortage.notice(each.member().name(), namesClients)));
     }
 

@@ -39,10 +39,6 @@ public record Usage(
 
     private static final int LEAST_SAMPLES = 5;
 
-    public Usage {
-        flows = Objects.requireNonNullElse(flows, List.of()); // the answer of an older member has none
-    }
-
     /** The same with the worst of these flows. */
     public Usage withFlows(List<FlowLoad> all, int limit) {
         return new Usage(sampled, total, groups, keys, clients, slow, watchers, Flows.worst(all.stream(), limit));

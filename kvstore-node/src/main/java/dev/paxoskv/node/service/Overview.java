@@ -89,14 +89,12 @@ public final class Overview {
         }
     }
 
-    /** An older version keeps its alarm, and answers with its status, which has no such field. */
     record Disarmed(boolean disarmed) {}
 
-    /** An older version answers with its status instead, which has no such field. */
-    record Remembered(Timeline.@Nullable Past past) {}
+    record Remembered(Timeline.Past past) {}
 
-    /** The fields beside those of the status. An older version does not send them, and ignores them. */
-    record Extras(@Nullable Pressure pressure, @Nullable HostReport host) {}
+    /** The fields beside those of the status. */
+    record Extras(Pressure pressure, HostReport host) {}
 
     /**
      * A question for the load.
@@ -205,9 +203,7 @@ public final class Overview {
                 .thenAcceptAsync(
                         answer -> {
                             if (answer instanceof PeerReports.Report(byte[] bytes)) {
-                                Optional.ofNullable(
-                                                decode(bytes, Remembered.class).past())
-                                        .ifPresent(receiver);
+                                receiver.accept(decode(bytes, Remembered.class).past());
                             }
                         },
                         thread);
@@ -301,16 +297,13 @@ public final class Overview {
         return switch (answer) {
             case PeerReports.Report(byte[] bytes) -> {
                 Extras extras = decode(bytes, Extras.class);
-                HostReport host = extras.host();
                 yield new ClusterStatus.Reported(
                         member,
                         true,
                         decode(bytes, MemberStatus.class),
                         null,
-                        Objects.requireNonNullElse(extras.pressure(), Pressure.NONE),
-                        host == null
-                                ? null
-                                : new HostReport.Received(member.name(), host, askedMillis, answeredMillis));
+                        extras.pressure(),
+                        new HostReport.Received(member.name(), extras.host(), askedMillis, answeredMillis));
             }
             case PeerReports.Declined(String reason) -> new ClusterStatus.Reported(member, true, null, reason);
             case PeerReports.Unreachable(String reason) -> new ClusterStatus.Reported(member, false, null, reason);

@@ -2,7 +2,6 @@ package dev.paxoskv.node.transport;
 
 import com.google.protobuf.ByteString;
 import dev.paxoskv.node.codec.MessageCodec;
-import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.peer.v1.Frame;
 import java.util.List;
@@ -12,9 +11,6 @@ import java.util.List;
  * could delay heartbeats beyond the election timeout, and depose each leader that proposes it. For one thread.
  */
 final class FrameWriter {
-    /** The first protocol version with messages in parts. */
-    static final int PARTS_VERSION = FeatureLevel.LARGE_REQUESTS.number();
-
     private final OutboundQueue queue;
     private final int frameBytes;
     private ByteString rest = ByteString.EMPTY;
@@ -28,11 +24,10 @@ final class FrameWriter {
         return !rest.isEmpty() || !queue.isEmpty();
     }
 
-    /** Returns the next frame for a stream with this protocol version. */
-    Frame.Builder next(int version) {
+    Frame.Builder next() {
         Frame.Builder frame = Frame.newBuilder();
         for (Message message : take()) {
-            if (version >= PARTS_VERSION && rest.isEmpty() && OutboundQueue.size(message) > OutboundQueue.LARGE_BYTES) {
+            if (rest.isEmpty() && OutboundQueue.size(message) > OutboundQueue.LARGE_BYTES) {
                 rest = MessageCodec.encode(message).toByteString();
                 queue.sending(message);
             } else {

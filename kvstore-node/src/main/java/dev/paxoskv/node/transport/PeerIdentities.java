@@ -203,15 +203,12 @@ final class PeerIdentities {
         });
     }
 
-    /** An older version does not describe itself. It is believed, unless the member is known to have been upgraded. */
-    private Claim claim(MemberId member, Instance instance, @Nullable InetAddress origin, String listed) {
-        return instance.getProcess() == 0 && standing.marksOf(member).isEmpty()
-                ? new Claim(member, 0, listed, Origin.UNKNOWN)
-                : new Claim(
-                        member,
-                        instance.getProcess(),
-                        Handshakes.printable(instance.getStartedAt(), MAX_ADDRESS_LENGTH),
-                        compare(origin, ListedPeer.host(listed)));
+    private static Claim claim(MemberId member, Instance instance, @Nullable InetAddress origin, String listed) {
+        return new Claim(
+                member,
+                instance.getProcess(),
+                Handshakes.printable(instance.getStartedAt(), MAX_ADDRESS_LENGTH),
+                compare(origin, ListedPeer.host(listed)));
     }
 
     /** Never asks DNS. Connections between loopback addresses may come from any of them. */

@@ -415,7 +415,7 @@ final class PeerLink implements OutboundStream.Owner {
             to.probeIfSoonDue();
         }
         while (to != null && to.isReady() && frames.hasNext()) {
-            Frame.Builder frame = home.identities().standing().stamp(frames.next(to.version()));
+            Frame.Builder frame = home.identities().standing().stamp(frames.next());
             ConnectRequest request = ConnectRequest.newBuilder().setFrame(frame).build();
             to.send(request);
             listener.sent(

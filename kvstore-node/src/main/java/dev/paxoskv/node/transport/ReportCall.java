@@ -39,7 +39,6 @@ record ReportCall(CompletableFuture<PeerReports.Answer> answer) implements Strea
         Status status = Status.fromThrowable(failure);
         answer.complete(
                 switch (status.getCode()) {
-                    case UNIMPLEMENTED -> new PeerReports.Declined("its version sends no reports");
                     case FAILED_PRECONDITION -> new PeerReports.Declined(String.valueOf(status.getDescription()));
                     case DEADLINE_EXCEEDED ->
                         new PeerReports.Unreachable("no answer within " + TIMEOUT_SECONDS + " seconds");

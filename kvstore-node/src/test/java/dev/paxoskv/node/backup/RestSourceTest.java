@@ -117,17 +117,6 @@ class RestSourceTest {
     }
 
     @Test
-    void passesOverAMemberOfAnOlderVersionAtItsStart() throws IOException {
-        first.answeringProblem(404, "{}");
-        answer(second, 1, 1);
-        EndpointOptions both =
-                CommandLine.populateCommand(new EndpointOptions(), "--endpoints", first.url() + "," + second.url());
-        try (RestSource starting = new RestSource(both, () -> 0)) {
-            assertThat(starting.status().cluster()).isEqualTo(1);
-        }
-    }
-
-    @Test
     void endsAfterAMinuteOfRejectedLoginsButNotOfOtherFailures() throws IOException {
         RejectedLogins task = new RejectedLogins(() -> source.read(5).isGone(), () -> nanos);
         first.answeringProblem(401, "{}");

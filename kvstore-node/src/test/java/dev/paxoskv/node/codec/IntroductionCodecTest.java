@@ -8,6 +8,7 @@ import dev.paxoskv.node.paxos.formation.Introduction;
 import dev.paxoskv.node.paxos.formation.Introduction.Membership;
 import dev.paxoskv.node.paxos.formation.ListedPeer;
 import dev.paxoskv.node.paxos.formation.PeerList;
+import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Entry;
@@ -60,22 +61,11 @@ class IntroductionCodecTest {
     }
 
     @Test
-    void decodesReplyOfFirstVersionWithoutNameAndConfiguration() {
-        IdentifyReply old = IntroductionCodec.encodeReply(
-                        new Introduction(new MemberId(-1), "x", 7, LIST, Membership.of(GENESIS), MemberId.NONE))
-                .toBuilder()
-                .clearName()
-                .clearConfiguration()
-                .clearVersionMax()
-                .build();
-        assertThat(IntroductionCodec.decode(old))
-                .isEqualTo(new Introduction(new MemberId(-1), "n7", 7, LIST, Membership.of(GENESIS), MemberId.NONE)
-                        .withVersion(1));
-    }
-
-    @Test
     void rejectsInvalidIntroduction() {
         rejects(valid().setMemberId(0), "member id");
+        rejects(valid().clearVersionMax(), "upgrade it");
+        rejects(valid().setVersionMax(Envelope.OLDEST_VERSION - 1), "upgrade it");
+        rejects(valid().clearName(), "name");
         rejects(valid().clearList(), "a list has 0 nodes");
         rejects(valid().addList(valid().getList(0)), "same label");
         rejects(valid().setGenesis(ByteString.copyFrom(new byte[] {1, 2, 3})), "genesis");

@@ -149,8 +149,8 @@ class ClusterStatusTest {
     }
 
     @Test
-    void aLeaderWithAnOlderVersionIsNoAlarm() {
-        assertThat(verdict(up(1, 2), new Reported(member(2), true, null, "older"), up(3, 2)))
+    void aLeaderThatDeclinesToAnswerIsNoAlarm() {
+        assertThat(verdict(up(1, 2), new Reported(member(2), true, null, "busy"), up(3, 2)))
                 .isEqualTo("ok []");
     }
 
@@ -246,7 +246,7 @@ class ClusterStatusTest {
     void theHostFollowsFromThePeerAddress() {
         Reported[] members = Stream.of(1, 2, 3)
                 .map(id -> new Member(new MemberId(id), "n" + id, Member.Role.VOTER, "h" + id / 2 + ":" + id, "", ""))
-                .map(member -> new Reported(member, true, null, "older"))
+                .map(member -> new Reported(member, true, null, "busy"))
                 .toArray(Reported[]::new);
 
         assertThat(status(members).notices())

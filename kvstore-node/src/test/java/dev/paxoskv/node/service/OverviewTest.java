@@ -92,9 +92,8 @@ class OverviewTest {
     }
 
     @Test
-    void comparesTheClockOfAPeerUnlessItsVersionSendsNone() {
+    void comparesTheClockOfAPeer() {
         assertThat(noticesIfThePeerSends(report -> {})).isEmpty();
-        assertThat(noticesIfThePeerSends(report -> report.remove("host"))).isEmpty();
         assertThat(noticesIfThePeerSends(report ->
                         report.getJsonObject("host").put("clockMillis", System.currentTimeMillis() + 480_000)))
                 .containsExactly("clock_skew");
@@ -164,18 +163,12 @@ class OverviewTest {
     }
 
     @Test
-    void aNoticeNamesTheLimitOfAPeerUnlessItIsTooOld() {
+    void aNoticeNamesTheLimitOfAPeer() {
         assertThat(notices(Principal.ANONYMOUS)).isEmpty();
         peer.rejections().count(Limit.LOGINS);
         assertThat(notices(Principal.ANONYMOUS))
                 .containsExactly(
                         "In the last minute, peer rejected requests at the limit logins: too many logins are waiting.");
-
-        var _ = overview.connect((_, question) -> peer.overview()
-                .answer(question)
-                .thenApply(json -> new PeerReports.Report(
-                        new String(json, UTF_8).replace("pressure", "unknown").getBytes(UTF_8))));
-        assertThat(notices(Principal.ANONYMOUS)).isEmpty();
     }
 
     @Test

@@ -36,8 +36,6 @@ import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
 class FormationRunnerTest {
@@ -66,19 +64,15 @@ class FormationRunnerTest {
         assertThat(stored).hasSize(3).containsOnly(stored.getFirst());
     }
 
-    /** Version 0 is on the wire what a node before 0.4 sends. */
-    @ParameterizedTest
-    @CsvSource({"17, 17", "0, 1"})
-    void theLevelNeedsOnlyTheFirstAnswerOfAFounder(int version, int level) throws Exception {
+    @Test
+    void theLevelNeedsOnlyTheFirstAnswerOfAFounder() throws Exception {
         PeerList list = list(3);
         List<Genesis> stored = new CopyOnWriteArrayList<>();
         FormationRunner neverRuns = runner(3, list, stored);
-        nodes.getLast()
-                .endpoint
-                .serveIdentity(asker -> neverRuns.introduce(asker).withVersion(version));
+        nodes.getLast().endpoint.serveIdentity(neverRuns::introduce);
         for (var run : List.of(run(runner(1, list, stored)), run(runner(2, list, stored)))) {
             assertThat(run.get(1, TimeUnit.MINUTES).orElseThrow().latest().featureLevel())
-                    .isEqualTo(level);
+                    .isEqualTo(17);
         }
     }
 

@@ -22,6 +22,7 @@ import dev.paxoskv.peer.v1.ConnectRequest;
 import dev.paxoskv.peer.v1.Frame;
 import dev.paxoskv.peer.v1.Handshake;
 import dev.paxoskv.peer.v1.IdentifyRequest;
+import dev.paxoskv.peer.v1.Instance;
 import dev.paxoskv.peer.v1.PeerGrpc;
 import dev.paxoskv.peer.v1.PeerMessage;
 import io.grpc.CallOptions;
@@ -303,6 +304,7 @@ class MalformedInputTest {
                         .setToMember(node.self.member().value())
                         .setVersionMin(1)
                         .setVersionMax(Envelope.PROTOCOL_VERSION)
+                        .setInstance(Instance.newBuilder().setProcess(stranger.standing.process()).setStartedAt(stranger.address()))
                         .setName("n3"))
                 .build();
     }

@@ -138,12 +138,12 @@ class OutboundQueueTest {
         Message large = bulk(1, OutboundQueue.LARGE_BYTES);
         List.of(large, large, bulk(2, 10)).forEach(send);
 
-        Frame first = writer.next(FrameWriter.PARTS_VERSION).build();
+        Frame first = writer.next().build();
         assertThat(reader.messages(first, FRAME)).isEmpty();
         List.of(large, urgent(1)).forEach(send);
         List<Message> received = new ArrayList<>();
         while (writer.hasNext()) {
-            Frame frame = writer.next(FrameWriter.PARTS_VERSION).build();
+            Frame frame = writer.next().build();
             assertThat(frame.getSerializedSize()).isLessThan(2 * FRAME);
             reader.messages(frame, 4 << 20).forEach(each -> received.add(MessageCodec.decode(each)));
         }
@@ -151,12 +151,8 @@ class OutboundQueueTest {
         assertThatThrownBy(() -> reader.messages(first, FRAME - 1)).isInstanceOf(MalformedException.class);
 
         send.accept(large);
-        assertThat(writer.next(FrameWriter.PARTS_VERSION).build()).isEqualTo(first);
+        assertThat(writer.next().build()).isEqualTo(first);
         assertThat(writer.clear()).isEqualTo(1);
-        send.accept(large);
-        assertThat(writer.next(FrameWriter.PARTS_VERSION - 1).getMessagesList())
-                .as("an older member gets it whole")
-                .containsExactly(MessageCodec.encode(large));
     }
 
     private int add(Message message) {

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares messages in parts with a model of two lanes, under retransmissions, full queues, lost streams and changing
- * versions. The simulators assume what this shows: a message arrives whole or not at all, and each loss has a cause.
+ * Compares messages in parts with a model of two lanes, under retransmissions, full queues and lost streams.
+ * The simulators assume what this shows: a message arrives whole or not at all, and each loss has a cause.
  */
 class PartsModelTest {
     private static final int MOST_BYTES = 3 << 20;
@@ -39,7 +39,6 @@ class PartsModelTest {
     private final ArrayDeque<Integer> urgent = new ArrayDeque<>();
     private final ArrayDeque<Integer> bulk = new ArrayDeque<>();
     private FrameReader reader = new FrameReader();
-    private int version = FrameWriter.PARTS_VERSION;
     private int begun = -1;
     private int joined;
     private int cut;
@@ -70,7 +69,7 @@ class PartsModelTest {
                 assertThat(queue.add(messages.getLast(), size(urgent.getLast())))
                         .isZero();
             } else if (dice < 49) {
-                reconnect(writer, random.nextInt(5) == 0);
+                reconnect(writer);
             } else if (writer.hasNext()) {
                 transmit(writer, frameBytes);
             }
@@ -95,23 +94,18 @@ class PartsModelTest {
         assertThat(queue.add(messages.get(name), size(name))).isEqualTo(dropped);
     }
 
-    private void reconnect(FrameWriter writer, boolean toOlderVersion) {
+    private void reconnect(FrameWriter writer) {
         assertThat(writer.clear()).isEqualTo(waiting());
         cut += begun < 0 ? 0 : 1;
         begun = -1;
         urgent.clear();
         bulk.clear();
         reader = new FrameReader();
-        version = FrameWriter.PARTS_VERSION - (toOlderVersion ? 1 : 0);
     }
 
     private void transmit(FrameWriter writer, int frameBytes) {
-        Frame frame = writer.next(version).build();
-        if (version < FrameWriter.PARTS_VERSION) {
-            assertThat(frame.getPart().size()).isZero();
-        } else {
-            assertThat(frame.getSerializedSize()).isBetween(1, 2 * frameBytes);
-        }
+        Frame frame = writer.next().build();
+        assertThat(frame.getSerializedSize()).isBetween(1, 2 * frameBytes);
         if (begun < 0 && !frame.getPart().isEmpty()) {
             begun = bulk.remove();
         }

@@ -5,11 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.replica.peers.PeerReports;
-import dev.paxoskv.peer.v1.PeerGrpc;
-import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,20 +34,6 @@ class PeerReportsTest {
             member.start();
             assertThat(ask(stranger, member.address(), member.self.member()))
                     .isInstanceOf(PeerReports.Unreachable.class);
-        }
-    }
-
-    @Test
-    void anOlderMemberDeclines() throws Exception {
-        Server older = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addService(new PeerGrpc.PeerImplBase() {})
-                .build()
-                .start();
-        try (TestNode member = new TestNode(1, PeerTransportTest.OPTIONS)) {
-            assertThat(ask(member, "127.0.0.1:" + older.getPort(), new MemberId(2)))
-                    .isEqualTo(new PeerReports.Declined("its version sends no reports"));
-        } finally {
-            older.shutdownNow();
         }
     }
 }

@@ -151,7 +151,7 @@ public sealed interface Effect {
      */
     record Removed(long epoch) implements Effect {}
 
-    /** Another member has announced its {@link Input.Digest}. Members of older versions offer no other digests. */
+    /** Another member has announced its {@link Input.Digest}. */
     record PeerDigest(MemberId member, long slot, long hash) implements Effect {}
 
     /**

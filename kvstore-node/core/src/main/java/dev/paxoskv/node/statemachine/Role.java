@@ -39,7 +39,7 @@ public final class Role {
 
     /**
      * Returns a role of a command that copies etcd's users. The follower has {@linkplain #imported imported} it. A command with an
-     * empty key keeps that key, because stored logs and members of older releases must reach the same state.
+     * empty key keeps that key, because stored logs must replay to the same state.
      */
     static Role copied(String name, Collection<Permission> permissions) {
         return sorted(name, permissions, permission -> !permission.keys().isEmpty());

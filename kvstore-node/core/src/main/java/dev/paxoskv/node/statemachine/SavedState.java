@@ -15,7 +15,7 @@ final class SavedState {
     private static final String COUNTERS = "statemachine.counters";
     private static final String SESSIONS = "statemachine.sessions";
 
-    /** An entry of its own, which older releases ignore. */
+    /** An entry of its own, which a stored state can lack. */
     static final String AUTHORS = "statemachine.authors";
 
     private static final int FORMAT = 1;

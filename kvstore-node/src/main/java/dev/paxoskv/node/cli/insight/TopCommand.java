@@ -189,7 +189,7 @@ public final class TopCommand extends ClientCommand {
         report.set("status", status.json());
         report.set("usage", usage.json());
         report.set("sizes", sizes.json());
-        return new Received<>(new TopView(status.value(), usage, sizes.value(), order, limit), report);
+        return new Received<>(new TopView(status.value(), usage.value(), sizes.value(), order, limit), report);
     }
 
     private Call query(Call call) {

@@ -3,8 +3,6 @@ package dev.paxoskv.node.cli.insight;
 import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.UsageWire;
-import dev.paxoskv.client.internal.wire.Wire;
-import dev.paxoskv.node.cli.client.Received;
 import dev.paxoskv.node.cli.common.TextTable;
 import dev.paxoskv.node.input.Times;
 import java.util.ArrayList;
@@ -13,24 +11,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The lines of {@code paxoskv top}.
  *
  * @param order the rate by which the load is sorted
  */
-record TopView(
-        StatusReport status,
-        Received<UsageWire.Load> answer,
-        UsageWire.Sizes sizes,
-        TopCommand.Order order,
-        int limit) {
-    /** The part of the answer that shows whether the node counts the bytes that clients read. Older ones do not. */
-    record Counted(Total total) {
-        record Total(@Nullable Double readBytes) {}
-    }
-
+record TopView(StatusReport status, UsageWire.Load usage, UsageWire.Sizes sizes, TopCommand.Order order, int limit) {
     /** Shortens all tables until they fit, and says so. */
     List<String> fitting(int height) {
         List<String> lines = lines();
@@ -38,7 +25,7 @@ record TopView(
             return lines;
         }
         for (int rows = limit; rows >= 1 && lines.size() >= height; rows--) {
-            lines = new TopView(status, answer, sizes, order, rows)
+            lines = new TopView(status, usage, sizes, order, rows)
                     .lines().stream().filter(line -> !line.isEmpty()).toList();
         }
         return Stream.concat(
@@ -48,7 +35,6 @@ record TopView(
     }
 
     List<String> lines() {
-        UsageWire.Load usage = answer.value();
         List<String> lines = new ArrayList<>(List.of(DiagnoseCommand.summary(status), totals()));
         DiagnoseCommand.space(status).ifPresent(lines::add);
         status.alarms().forEach(alarm -> lines.add(DiagnoseCommand.problem(alarm)));
@@ -99,7 +85,6 @@ record TopView(
     }
 
     private String totals() {
-        UsageWire.Load usage = answer.value();
         List<String> missing = usage.missingMembers();
         return "%s keys, %s. Last minute: %s writes/s, %s reads/s%s%s"
                 .formatted(
@@ -131,8 +116,6 @@ record TopView(
     }
 
     private void load(List<String> lines, Stream<Source> rows, String title) {
-        Counted counted = Wire.read(answer.json(), Counted.class);
-        boolean known = counted.total().readBytes() != null;
         Comparator<Rates> rising =
                 Comparator.comparingDouble(order::of).thenComparingDouble(TopCommand.Order.BYTES::of);
         section(
@@ -143,7 +126,7 @@ record TopView(
                         Cells.number(row.rates().writes()),
                         Cells.bytes(row.rates().writtenBytes()),
                         Cells.number(row.rates().reads()),
-                        known ? Cells.bytes(row.rates().readBytes()) : "-",
+                        Cells.bytes(row.rates().readBytes()),
                         row.name()));
     }
 

@@ -78,11 +78,9 @@ public final class StatusCommand extends ClientCommand {
                     status -> clusters.add(status.endpoint(), status.cluster().clusterId()));
         }
         List<EndpointStatus> shown = all;
-        // version 0.1 passes on no placements
         Optional<EndpointStatus> asked = shown.stream()
                 .filter(status -> status.error().isEmpty())
-                .max(Comparator.comparing(EndpointStatus::isReady)
-                        .thenComparing(status -> !status.cluster().version().startsWith("0.1.")));
+                .max(Comparator.comparing(EndpointStatus::isReady));
         PlacementReport placements = asked.map(status -> PlacementReport.ask(endpoints, status.endpoint()))
                 .orElse(PlacementReport.NONE);
         String cluster = asked.map(status -> status.cluster().clusterId()).orElse("");

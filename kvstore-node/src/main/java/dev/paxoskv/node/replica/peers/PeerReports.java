@@ -22,7 +22,7 @@ public interface PeerReports {
 
     record Report(byte[] bytes) implements Answer {}
 
-    /** The member runs, but has no report, for example because its version is older. */
+    /** The member runs, but has no report. */
     record Declined(String reason) implements Answer {}
 
     record Unreachable(String reason) implements Answer {}

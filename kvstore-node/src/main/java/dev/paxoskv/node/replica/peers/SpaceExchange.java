@@ -12,6 +12,6 @@ public interface SpaceExchange {
     /** Returns the state of this member's volume. */
     MemberSpace own();
 
-    /** Receives the report of another member. Members with an older version send {@link MemberSpace#ROOM}. */
+    /** Receives the report of another member. */
     void heard(MemberId from, MemberSpace space);
 }

@@ -8,7 +8,6 @@ import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.cli.client.OutputJson;
-import dev.paxoskv.node.cli.client.Received;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,20 +40,10 @@ class TopViewTest {
         assertThat(TopCommand.pauseAfterSizes(2_000_000_000)).isEqualTo(100_000_000_000L);
     }
 
-    @Test
-    void bytesThatAnOlderNodeDoesNotCountAreADash() {
-        ObjectNode usage = OutputJson.object();
-        usage.putArray("keys").addObject().put("key", "hot");
-        assertThat(view(usage).lines().getLast()).containsPattern("- +hot");
-
-        usage.putObject("total").put("read_bytes", 0);
-        assertThat(view(usage).lines().getLast()).containsPattern("0 B +hot");
-    }
-
     private static TopView view(ObjectNode usage) {
         StatusReport status = Wire.read(OutputJson.object(), StatusReport.class);
         UsageWire.Load load = Wire.read(usage, UsageWire.Load.class);
         UsageWire.Sizes sizes = Wire.read(OutputJson.object(), UsageWire.Sizes.class);
-        return new TopView(status, new Received<>(load, usage), sizes, TopCommand.Order.BYTES, 5);
+        return new TopView(status, load, sizes, TopCommand.Order.BYTES, 5);
     }
 }

@@ -185,10 +185,10 @@ class StatusCommandTest {
     }
 
     @Test
-    void asksAnUpgradedMemberForThePlacements() {
+    void showsThePlacements() {
         leader.saysOfItsCluster(status("1", "leader", true));
-        follower.saysOfItsCluster(status("2", "follower", true).replace("0.1.0", "9.0.0"));
-        follower.answeringTo("GET /api/v1/cluster/status", 200, """
+        follower.saysOfItsCluster(status("2", "follower", true));
+        leader.answeringTo("GET /api/v1/cluster/status", 200, """
     {"alarms": [], "notices": [{"code": "zone_holds_quorum", "problem": "One zone."}],
      "members": [{"member_id": "00000000000000a2", "placement": {"zone": "east"}}]}
     """);

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param ballot the highest one that it has promised
  * @param configuration the newest members that it knows
  * @param featureLevel the level of features that the cluster has enabled
- * @param space null from an older server
  * @param version its release
  * @param openAccess whether it serves other machines without authentication
  */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param fromRevision the older revision
  * @param revision the newer revision
  * @param cursor requests the next page; null on the last one
- * @param atomic whether a revert of all pages is one transaction; null before the last page, and from an older server
+ * @param atomic whether a revert of all pages is one transaction; null before the last page
  */
 public record DiffPage(
         long fromRevision,
@@ -27,7 +27,7 @@ public record DiffPage(
      *
      * @param change {@code "created"}, {@code "changed"} or {@code "deleted"}
      * @param action what a revert does: {@code restore}, {@code reset}, {@code delete}, {@code skip} because of a
-     *     lease, or {@code keep} because of a later write; null from an older server
+     *     lease, or {@code keep} because of a later write
      * @param before null if the key was created
      * @param after null if the key was deleted
      */

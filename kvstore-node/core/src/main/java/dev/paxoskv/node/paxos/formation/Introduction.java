@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param list its configured list
  * @param membership its cluster, if it has one
  * @param pledgedTo the coordinator that it waits for; none if it is the coordinator or has stored a genesis
- * @param serves whether it is ready for clients; false if its version does not say so
+ * @param serves whether it is ready for clients
  * @param replaced the cluster that its own replaces, if it knows one
- * @param version a protocol version that it supports: its newest, or the oldest of all if it names none
+ * @param version the newest protocol version that it supports
  */
 public record Introduction(
         MemberId member,

@@ -44,7 +44,7 @@ public final class ContentRounds {
         return own.isFinished() ? Optional.empty() : Optional.of(own.round());
     }
 
-    /** Receives the progress of a member; null if it takes no part, because it is gone or of an older version. */
+    /** Receives the progress of a member; null if it takes no part, because it is gone or has not reported. */
     public void heard(MemberId member, @Nullable Progress progress) {
         if (progress == null) {
             peers.remove(member);

@@ -128,7 +128,7 @@ public final class ClientSessionTable {
         return victim.id();
     }
 
-    /** Puts these sessions before those of the members. An empty table adds nothing, so older versions can read the result. */
+    /** Puts these sessions before those of the members. An empty table adds nothing. */
     public BinaryWriter encode(BinaryWriter memberSessions) {
         if (sessions.isEmpty()) {
             return memberSessions;

@@ -7,8 +7,8 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.Set;
 
 /**
- * The header that makes a request an attempt of a write in a client session. It needs a parameter beside it: older members ignore
- * unknown headers and would execute a retry again, but they reject unknown parameters.
+ * The header that makes a request an attempt of a write in a client session. It needs a parameter beside it, so that a request whose
+ * header a proxy has dropped is rejected instead of executed again.
  */
 public final class OnceHeader {
     public static final String PARAMETER = "once";

@@ -61,7 +61,7 @@ public record Call(String method, String target, byte[] body, Map<String, String
                 method, target + (target.contains("?") ? "&" : "?") + name + "=" + escaped, body, headers, effect);
     }
 
-    /** Adds a parameter only if it is true, because an older node rejects those that it does not know. */
+    /** Adds a parameter only if it is true. */
     public Call flag(String name, boolean set) {
         return set ? with(name, "true") : this;
     }

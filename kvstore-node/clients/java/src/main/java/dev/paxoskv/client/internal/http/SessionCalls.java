@@ -33,7 +33,7 @@ public final class SessionCalls {
     }
 
     /**
-     * Numbers a write. An older node would ignore the header, but rejects the parameter.
+     * Numbers a write. A node demands the parameter beside the header.
      *
      * @param mark the lowest sequence number whose result a caller still waits for
      */

@@ -82,16 +82,7 @@ final class SessionWrites {
         if (answer.isSuccess()) {
             return new Session(answer.as(LeaseWire.Granted.class), sent);
         }
-        Problem problem = Problem.of(answer);
-        if (problem.status() == 404 && problem.ofNode()) {
-            throw new UnavailableException(
-                    "nothing was written, because " + answer.endpoint() + " does not offer exactly-once writes;"
-                            + " upgrade all members to a release after 0.3",
-                    0,
-                    "sessions_unavailable",
-                    problem.asException(false));
-        }
-        throw problem.asException(false);
+        throw Problem.of(answer).asException(false);
     }
 
     /** Ends the session, also in an interrupted thread. If that fails, it expires. */

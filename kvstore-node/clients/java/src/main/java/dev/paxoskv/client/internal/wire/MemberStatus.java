@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param ballot the ballot that it has promised
  * @param archiver null unless an archiver has read its log
  * @param election the last one that it has seen, with the reason from its own view
- * @param security null from an older version
- * @param placement null from an older version
  */
 public record MemberStatus(
         String role,

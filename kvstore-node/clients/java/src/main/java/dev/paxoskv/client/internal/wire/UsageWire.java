@@ -61,7 +61,6 @@ public final class UsageWire {
             double meanWaitMillis,
             long rejected) {}
 
-    /** Only older servers send sizes that are estimated or incomplete. */
     public record Sizes(
             long revision,
             long keys,
