@@ -3286,7 +3286,7 @@ paths:
       parameters:
         - name: max_format
           in: query
-          description: With 2, the node may send format 2, which is faster for a large store. The default is format 1.
+          description: The newest format that the client can read. Snapshots have format 2, so a lower value is rejected.
           schema:
             type: integer
         - name: rescue
