@@ -10,6 +10,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SysPropConfigSource;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,8 +27,8 @@ public final class SettingSources {
     /** Without these, a node would use another directory, or found a cluster alone. */
     private static final Set<String> NEVER_EMPTY = Set.of("name", "cluster-file", "cluster.members");
 
-    /** What this name asked for always happens, so it must not stop a node as an unknown name does. */
-    static final String ALWAYS_ON = "cluster.prepare-reservations";
+    /** What these names asked for always happens, so they must not stop a node as an unknown name does. */
+    static final List<String> ALWAYS_ON = List.of("cluster.prepare-reservations", "decompress-bodies");
 
     private SettingSources() {}
 
@@ -58,18 +59,18 @@ public final class SettingSources {
             SmallRyeConfigBuilder sources, Map<String, String> environment, Consumer<String> warnings) {
         SmallRyeConfig config;
         try {
+            ALWAYS_ON.forEach(name -> sources.withMappingIgnore(SettingNames.PREFIX + name));
             config = sources.addDiscoveredConverters()
                     .withInterceptors(new WithoutFinalSpace())
                     .withMapping(NodeSettings.class)
-                    .withMappingIgnore(SettingNames.PREFIX + ALWAYS_ON)
                     .build();
         } catch (ConfigValidationException invalid) {
             throw new ConfigException(SettingErrors.of(invalid));
         }
         SettingProblems problems = new SettingProblems(warnings);
-        given(config, ALWAYS_ON)
-                .ifPresent(_ -> problems.warn(SettingNames.PREFIX + ALWAYS_ON
-                        + " is not needed, because every cluster raises its feature level: remove it"));
+        for (String name : ALWAYS_ON) {
+            given(config, name).ifPresent(_ -> problems.warn(SettingNames.PREFIX + name + " is not needed, because it is always on: remove it"));
+        }
         for (ConfigSource source : config.getConfigSources()) {
             PropertyKeys.check(source, name -> given(config, name).isPresent(), problems);
         }

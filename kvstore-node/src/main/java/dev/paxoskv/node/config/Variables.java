@@ -77,7 +77,7 @@ public final class Variables {
     private static final Pattern SERVICE_URL = Pattern.compile("(tcp|udp|sctp)://.*");
 
     private static final Set<String> KNOWN = Stream.concat(
-                    Stream.concat(SettingNames.ALL.stream(), Stream.of(SettingSources.ALWAYS_ON))
+                    Stream.concat(SettingNames.ALL.stream(), SettingSources.ALWAYS_ON.stream())
                             .map(SettingNames::variable),
                     OF_TOOLS.stream())
             .collect(Collectors.toUnmodifiableSet());

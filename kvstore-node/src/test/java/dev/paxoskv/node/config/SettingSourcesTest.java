@@ -61,6 +61,13 @@ class SettingSourcesTest {
     }
 
     @Test
+    void decompressingBodiesGetsAWarning() {
+        expanded(Map.of("paxoskv.decompress-bodies", "true"));
+
+        assertThat(warnings).singleElement().asString().contains("decompress-bodies is not needed");
+    }
+
+    @Test
     void preparingReservationsGetsAWarningWhileAnUnknownNameStopsTheNode() {
         expanded(Map.of("paxoskv.cluster.prepare-reservations", "true"));
         config("CLUSTER_PREPARE_RESERVATIONS=true");
