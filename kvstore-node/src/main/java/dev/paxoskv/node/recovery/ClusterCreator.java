@@ -1,10 +1,8 @@
 package dev.paxoskv.node.recovery;
 
 import dev.paxoskv.node.feature.FeatureLevel;
-import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Genesis;
-import dev.paxoskv.node.snapshot.SnapshotException;
 import dev.paxoskv.node.snapshot.SnapshotHeader;
 import dev.paxoskv.node.snapshot.SnapshotSink;
 import dev.paxoskv.node.snapshot.StateFiller;
@@ -63,11 +61,7 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
 
     @Override
     public void begin(SnapshotHeader header) {
-        if (header.featureLevel() > Envelope.PROTOCOL_VERSION) {
-            throw new SnapshotException("the snapshot has feature level " + header.featureLevel()
-                    + ", but this version supports only levels up to " + Envelope.PROTOCOL_VERSION
-                    + ". Use the version that wrote the snapshot, or a newer one");
-        }
+        header.requireSupported();
         addedRevisions = bump.addedTo(header.revision());
         StateSink state =
                 begin(header.genesis().alpha(), header.latestConfiguration().epoch() + 1, header.featureLevel());

@@ -42,7 +42,6 @@ final class PackageTable {
                             "paxos.standing",
                             "apply",
                             "paxos.model",
-                            "paxos.message",
                             "paxos",
                             "statemachine",
                             "storage",
