@@ -137,8 +137,7 @@ final class PackageTable {
                             "codec",
                             "tls",
                             "network",
-                            "memory",
-                            "feature")),
+                            "memory")),
             entry(
                     "replica",
                     Set.of(
@@ -293,7 +292,6 @@ final class PackageTable {
                             "paxos.formation",
                             "statemachine",
                             "storage",
-                            "snapshot",
                             "transport",
                             "replica",
                             "replica.peers",
