@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.released.Release;
 import dev.paxoskv.node.replica.NodeStatus;
@@ -171,8 +172,7 @@ class ReleasedDataTest {
         try (SingleNode node = new SingleNode(directory.resolve("features/data"))) {
             assertContent(node, recorded("features/data.json"));
             Configuration configuration = node.configuration();
-            assertThat(configuration.featureLevel())
-                    .isEqualTo(expected.get("feature_level").asInt());
+            assertThat(configuration.featureLevel()).isEqualTo(FeatureLevel.newest().number());
             assertThat(configuration.members())
                     .map(member -> member.id().toString())
                     .containsExactlyInAnyOrderElementsOf(expected.findValuesAsText("member_id"));
@@ -185,20 +185,20 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @CsvSource({
-        "039cfb60, following, FOLLOWING, 15",
-        "039cfb60, live, LIVE, 15",
-        "daab74b1, following, FOLLOWING, 16",
-        "daab74b1, live, LIVE, 16",
-        "daab74b1, complete, LIVE, 16",
-        "2d8d786d, following, FOLLOWING, 16",
-        "2d8d786d, live, LIVE, 16",
-        "2d8d786d, complete, LIVE, 16"
+        "039cfb60, following, FOLLOWING",
+        "039cfb60, live, LIVE",
+        "daab74b1, following, FOLLOWING",
+        "daab74b1, live, LIVE",
+        "daab74b1, complete, LIVE",
+        "2d8d786d, following, FOLLOWING",
+        "2d8d786d, live, LIVE",
+        "2d8d786d, complete, LIVE"
     })
-    void copyOfAnEtcdOpensWholeAndInItsPhase(String commit, String data, Phase phase, int level) throws Exception {
+    void copyOfAnEtcdOpensWholeAndInItsPhase(String commit, String data, Phase phase) throws Exception {
         new Release(commit).unpackData(directory);
         try (SingleNode node = new SingleNode(directory.resolve("from-etcd/" + data))) {
             assertContent(node, recorded("from-etcd/data.json"));
-            assertThat(node.configuration().featureLevel()).isEqualTo(level);
+            assertThat(node.configuration().featureLevel()).isEqualTo(FeatureLevel.newest().number());
             FollowState state = node.read().follow();
             assertThat(state.phase()).isEqualTo(phase);
             assertThat(state.hasFailed()).isFalse();

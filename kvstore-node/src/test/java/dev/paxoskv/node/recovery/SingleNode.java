@@ -1,5 +1,7 @@
 package dev.paxoskv.node.recovery;
 
+import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -63,11 +65,21 @@ final class SingleNode implements AutoCloseable {
         return replica.read(Consistency.LINEARIZABLE).get(60, TimeUnit.SECONDS);
     }
 
+    /** Returns the configuration after the rise to the newest feature level. */
     Configuration configuration() throws Exception {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (!FeatureLevel.newest().isIn(replica.view().featureLevel())) {
+            if (System.nanoTime() - end > 0) {
+                throw new AssertionError("the feature level stays at " + replica.view().featureLevel());
+            }
+            Await.nextCheck();
+        }
         return replica.confirmed().get(60, TimeUnit.SECONDS).configuration().orElseThrow();
     }
 
+    /** Waits for the feature level, as the services do. */
     Reply write(Operation operation) throws Exception {
+        var _ = configuration();
         return replica.write(operation).get(60, TimeUnit.SECONDS);
     }
 

@@ -37,8 +37,9 @@ class PublisherTest {
     }
 
     @Test
-    void advertisedUrlsFollowTheAddressesAndTheFeatureLevel() {
+    void publishesAdvertisedUrlsOnce() {
         Publication own = new Publication("any name", "h:1", "h:1", List.of("https://h:1", "http://localhost:2"));
+        listedAfterStart(HERE, false);
         cluster.nextIsLost();
         assertThat(listedAfterStart(own, true)).isEqualTo(own);
         listedAfterStart(own, true);

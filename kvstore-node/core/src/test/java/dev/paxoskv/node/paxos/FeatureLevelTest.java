@@ -49,9 +49,9 @@ class FeatureLevelTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void risesInOneStepToTheNewestLevelOfAllMembers(int ahead) {
+    void risesToTheNewestLevelOfAllMembers(int ahead) {
         start(Envelope.OLDEST_VERSION + ahead, MEMBERS);
-        assertThat(levels).containsExactly(Configuration.BASE_LEVEL, older);
+        assertThat(levels).startsWith(Configuration.BASE_LEVEL, Envelope.OLDEST_VERSION).endsWith(older);
     }
 
     @Test

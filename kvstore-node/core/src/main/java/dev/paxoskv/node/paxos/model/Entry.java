@@ -74,7 +74,7 @@ public sealed interface Entry {
             return of(commands, null);
         }
 
-        /** The same with a stamp, which members know from feature level {@link Stamp#LEVEL} on. */
+        /** The same with a stamp. */
         public static Batch of(List<Command> commands, @Nullable Stamp stamp) {
             if (commands.isEmpty()) {
                 throw new IllegalArgumentException("a batch needs at least one command");
@@ -92,7 +92,7 @@ public sealed interface Entry {
             return commands;
         }
 
-        /** The time at which the leader proposed the batch; null below feature level {@link Stamp#LEVEL}. */
+        /** The time at which the leader proposed the batch; null below the feature level of stamps. */
         public @Nullable Stamp stamp() {
             return stamp;
         }
