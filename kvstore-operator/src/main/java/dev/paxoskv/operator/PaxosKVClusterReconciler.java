@@ -238,8 +238,8 @@ public class PaxosKVClusterReconciler implements Reconciler<PaxosKVCluster>, Cle
         MemberOptions current = options(cached);
         List<MemberOptions> pods = optionsOfPods(cached);
         List<TlsStage> stages = pods.stream().map(MemberOptions::tls).toList();
-        TlsState tls =
-                certificates.keep(cluster, rejection != null, current, stages, SpecReading.isPaused(cluster, rejection));
+        TlsState tls = certificates.keep(
+                cluster, rejection != null, current, stages, SpecReading.isPaused(cluster, rejection));
         LoginPolicy policy = LoginPolicy.of(cluster, rejection != null, tls.mode(), current, pods);
         SpecReading spec = SpecReading.of(
                 cluster, rejection, attempts.setbacks(cluster, clock.instant()), tls.desired(), clock.instant());

@@ -151,8 +151,8 @@ public final class Archive implements Backup {
     private void pass(Replay replay, ReplayPoint target) throws IOException {
         String unknown = ". Changes of users, roles and quotas after revision " + target.revision() + " may be missing";
         try {
-            boolean ended =
-                    replay.advanceTo(target.slot(), (_, outcome) -> ReplayPoint.revisionAfter(outcome) <= target.revision());
+            boolean ended = replay.advanceTo(
+                    target.slot(), (_, outcome) -> ReplayPoint.revisionAfter(outcome) <= target.revision());
             if (ended && replay.view().revision() == target.revision()) {
                 catalog.gapAfter(target.window())
                         .ifPresent(gap -> warnings.accept("there is a gap " + gap.text() + unknown));
@@ -287,7 +287,9 @@ public final class Archive implements Backup {
             warnings.accept("the archive has no changes before " + Times.local(oldest.fromMillis()) + " (revision "
                     + oldest.firstRevision() + ")" + whereElse());
         }
-        ReplayPoint start = from.isPresent() ? points.start(from.get()) : new ReplayPoint(oldest, oldest.firstSlot(), ReplayPoint.ANY);
+        ReplayPoint start = from.isPresent()
+                ? points.start(from.get())
+                : new ReplayPoint(oldest, oldest.firstSlot(), ReplayPoint.ANY);
         ReplayPoint end = to.isPresent()
                 ? points.near(to.get())
                 : ReplayPoint.endOf(catalog.windows().getLast());

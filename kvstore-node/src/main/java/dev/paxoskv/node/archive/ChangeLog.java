@@ -87,7 +87,9 @@ public final class ChangeLog {
         int last = windows.indexOf(end.window());
         for (int i = windows.indexOf(start.window()); i <= last; i++) {
             RestoreWindow window = windows.get(i);
-            ReplayPoint from = window.equals(start.window()) ? start : new ReplayPoint(window, window.firstSlot(), ReplayPoint.ANY);
+            ReplayPoint from = window.equals(start.window())
+                    ? start
+                    : new ReplayPoint(window, window.firstSlot(), ReplayPoint.ANY);
             ReplayPoint to = i == last ? end : ReplayPoint.endOf(window);
             if (!readWindow(from, to, workDirectory)) {
                 return;

@@ -69,7 +69,9 @@ public final class SettingSources {
         }
         SettingProblems problems = new SettingProblems(warnings);
         for (String name : ALWAYS_ON) {
-            given(config, name).ifPresent(_ -> problems.warn(SettingNames.PREFIX + name + " is not needed, because it is always on: remove it"));
+            given(config, name)
+                    .ifPresent(_ -> problems.warn(
+                            SettingNames.PREFIX + name + " is not needed, because it is always on: remove it"));
         }
         for (ConfigSource source : config.getConfigSources()) {
             PropertyKeys.check(source, name -> given(config, name).isPresent(), problems);

@@ -21,10 +21,7 @@ import java.util.stream.Stream;
  * @param classes the limits of each throttled class in words, by its name
  * @param shortages the memory that clients have waited for
  */
-public record Pressure(
-        Map<String, String> limits,
-        Map<String, String> classes,
-        List<Shortage> shortages) {
+public record Pressure(Map<String, String> limits, Map<String, String> classes, List<Shortage> shortages) {
     public static final Pressure NONE = new Pressure(Map.of(), Map.of(), List.of());
 
     /** On a busy node, a class also waits a little while it is below its limit. */

@@ -58,7 +58,11 @@ public final class PlanFile implements Closeable {
      * @param revision the point of the plan
      * @param stage the one that writes this key; null if it was written before the plan
      */
-    public record Anchor(byte[] key, byte[] value, long revision, @Nullable Integer stage) {
+    public record Anchor(
+            byte[] key,
+            byte[] value,
+            long revision,
+            @Nullable Integer stage) {
         /** Whether the key exists when a stage begins. */
         public boolean precedes(int other) {
             return stage == null || stage < other;

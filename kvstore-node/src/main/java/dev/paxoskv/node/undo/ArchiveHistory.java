@@ -41,7 +41,8 @@ final class ArchiveHistory extends BackupHistory {
 
     @Override
     List<String> otherWays(Goal<?> goal) {
-        return List.of("choose a point that 'paxoskv archive status' lists as restorable", OTHER_BACKUP, OLDER_SNAPSHOT);
+        return List.of(
+                "choose a point that 'paxoskv archive status' lists as restorable", OTHER_BACKUP, OLDER_SNAPSHOT);
     }
 
     /** Goes back from snapshot to snapshot, so that a recent deletion does not need a replay of the whole archive. */

@@ -81,7 +81,8 @@ abstract sealed class BackupHistory implements PastSource permits ArchiveHistory
                 planning.warn(damage.getMessage() + "; the archive shows no writes from there on");
                 isComplete &= isOwn; // the cluster continues its own archive
             }
-            Long now = isOwn ? continueInCluster(Math.max(start.revision(), last.knownUpTo()), keys, values::add) : null;
+            Long now =
+                    isOwn ? continueInCluster(Math.max(start.revision(), last.knownUpTo()), keys, values::add) : null;
             Difference.between(values.keys(), planning.cluster.keys(keys, now), receiver);
             return new Provenance(start.revision(), start.written(), Author.UNKNOWN, isComplete, remark);
         }
@@ -97,8 +98,7 @@ abstract sealed class BackupHistory implements PastSource permits ArchiveHistory
             if (changes.isEmpty()) {
                 throw damage;
             }
-            planning.warn(
-                    damage.getMessage() + "; a key that was written and deleted again from there on is restored");
+            planning.warn(damage.getMessage() + "; a key that was written and deleted again from there on is restored");
             isComplete &= isOwn || !changes.hasDeleted();
         }
         if (!changes.isCovered()) {

@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param point null for the last revision before the deletion, or the point of a snapshot
  * @param presentSince the create revision of the target as it is now; null if it is missing
  */
-public record BringBack(NamespaceOrCrd target, @Nullable PointInTime point, @Nullable Long presentSince)
-        implements Goal<BringBack.Result> {
+public record BringBack(
+        NamespaceOrCrd target,
+        @Nullable PointInTime point,
+        @Nullable Long presentSince) implements Goal<BringBack.Result> {
     static final String BEFORE_DELETION = ", the last one before the deletion began";
 
     /** The plan names only keys. The receiver of the planning gets their old values. */

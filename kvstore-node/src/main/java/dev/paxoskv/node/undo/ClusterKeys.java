@@ -174,9 +174,10 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
         return new KeyReader() {
             @Override
             public Iterator<KeyValue> range(byte[] from, byte[] to, boolean withValues) {
-                Keys keys = KeyRange.of(from, to).to() == null // of the prefixes in UTF-8, only the empty one has no end
-                        ? Keys.prefix("")
-                        : Keys.range(Bytes.of(from), Bytes.of(to));
+                Keys keys =
+                        KeyRange.of(from, to).to() == null // of the prefixes in UTF-8, only the empty one has no end
+                                ? Keys.prefix("")
+                                : Keys.range(Bytes.of(from), Bytes.of(to));
                 ReadOptions options = withValues
                         ? new ReadOptions()
                         : new ReadOptions().keysOnly().pageSize(NAMES_AT_ONCE);

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.undo;
 
 import dev.paxoskv.node.kubernetes.undo.Hazards;
-import dev.paxoskv.node.kubernetes.undo.Refusal;
 import dev.paxoskv.node.kubernetes.undo.NamespaceOrCrd;
+import dev.paxoskv.node.kubernetes.undo.Refusal;
 import dev.paxoskv.node.restclient.OperationFailure;
 import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import dev.paxoskv.node.revert.Batches;

@@ -100,7 +100,8 @@ public final class Sources {
         return error.code().equals("permission_denied") && goal.range().to() == null
                 ? new OperationFailure(
                         Kind.FAILED,
-                        error.getMessage() + ". This command reads all keys; give a KEY or a --prefix that you may read")
+                        error.getMessage()
+                                + ". This command reads all keys; give a KEY or a --prefix that you may read")
                 : error;
     }
 }

@@ -133,7 +133,8 @@ public final class ArchivedCluster implements ArchiveSource {
     /** Whether an archive can have a snapshot of the current state. */
     public boolean hasStamps() {
         SortedMap<Long, Configuration> known = applier.configurations();
-        return (known.isEmpty() ? genesis.configuration() : known.lastEntry().getValue()).featureLevel() >= FeatureLevel.STAMPS.number();
+        return (known.isEmpty() ? genesis.configuration() : known.lastEntry().getValue()).featureLevel()
+                >= FeatureLevel.STAMPS.number();
     }
 
     public void dropLog() {
@@ -182,8 +183,8 @@ public final class ArchivedCluster implements ArchiveSource {
     @Override
     public InputStream snapshot() {
         CapturedState state = machine.capture();
-        SnapshotHeader header = SnapshotHeader.of(
-                        state, genesis, applier.configurationsNeededBehind(slot()), Limits.DEFAULT, 1, now);
+        SnapshotHeader header =
+                SnapshotHeader.of(state, genesis, applier.configurationsNeededBehind(slot()), Limits.DEFAULT, 1, now);
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (FrameSource frames = new CapturedFrames(state, header)) {
             SnapshotStream stream = new SnapshotStream(frames);

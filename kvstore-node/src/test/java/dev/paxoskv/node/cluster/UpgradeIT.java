@@ -56,7 +56,8 @@ class UpgradeIT {
 
     @Test
     void stoppedMembersOfAnOlderReleaseStartWithThisVersion() throws Exception {
-        try (TestCluster cluster = nodesOf(launcherOf(PreviousBuild.UNSUPPORTED)).build(3)) {
+        try (TestCluster cluster =
+                nodesOf(launcherOf(PreviousBuild.UNSUPPORTED)).build(3)) {
             cluster.start();
             awaitFeatureLevel(cluster, 11);
             FailoverLoad load = new FailoverLoad(cluster.members());
@@ -76,7 +77,8 @@ class UpgradeIT {
             cluster.awaitLevel();
             assertThat(load.judge()).isEmpty();
             run(PackagedProgram.LAUNCHER, cluster.member(0), "put", "upgraded", "yes", "--exactly-once");
-            assertThat(run(PackagedProgram.LAUNCHER, cluster.member(1), "get", "upgraded")).contains("yes");
+            assertThat(run(PackagedProgram.LAUNCHER, cluster.member(1), "get", "upgraded"))
+                    .contains("yes");
         }
         assertRestoresOldSnapshot();
     }
@@ -96,8 +98,11 @@ class UpgradeIT {
     }
 
     private void addVoter(TestCluster cluster, Path launcher) {
-        Member joining = cluster.newcomer(cluster.members().size(), NodePorts.free(1).getFirst());
-        joining.process().start().await("the new node answers", () -> joining.http().status().has("name"));
+        Member joining =
+                cluster.newcomer(cluster.members().size(), NodePorts.free(1).getFirst());
+        joining.process()
+                .start()
+                .await("the new node answers", () -> joining.http().status().has("name"));
         run(launcher, cluster.member(0), "member", "add", joining.http().url(), "--voter");
         joining.awaitReady();
         cluster.members().add(joining);

@@ -147,7 +147,8 @@ class ExportReaderTest {
 
     @Test
     void rejectsBytesThatAreNotUtf8() {
-        assertThat(read(OWN.getBytes(ISO_8859_1), "").errors()).contains("line 2: found a NUL character or a byte that is not valid UTF-8");
+        assertThat(read(OWN.getBytes(ISO_8859_1), "").errors())
+                .contains("line 2: found a NUL character or a byte that is not valid UTF-8");
     }
 
     @ParameterizedTest

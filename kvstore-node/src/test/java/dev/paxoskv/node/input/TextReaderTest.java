@@ -56,7 +56,8 @@ class TextReaderTest {
         assertThat(reader.readLine(10)).isEqualTo("one");
         assertThatExceptionOfType(InvalidTextException.class)
                 .isThrownBy(() -> reader.readLine(10))
-                .withMessageStartingWith("in, line 2: found a NUL character or a byte that is not valid UTF-8; save the text");
+                .withMessageStartingWith(
+                        "in, line 2: found a NUL character or a byte that is not valid UTF-8; save the text");
     }
 
     @Test

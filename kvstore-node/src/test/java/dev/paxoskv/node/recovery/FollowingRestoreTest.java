@@ -54,7 +54,8 @@ class FollowingRestoreTest {
             loss.createCluster(OLD, FOUNDER, new ClusterId(2), _ -> added);
         }
         try (SingleNode node = new SingleNode(data)) {
-            assertThat(node.configuration().featureLevel()).isEqualTo(FeatureLevel.newest().number());
+            assertThat(node.configuration().featureLevel())
+                    .isEqualTo(FeatureLevel.newest().number());
             assertThat(node.read().size()).isZero();
             assertThat(node.read().follow().phase()).isEqualTo(Phase.FOLLOWING);
             assertThat(node.read().follow().hasFailed()).isEqualTo(added != 0);

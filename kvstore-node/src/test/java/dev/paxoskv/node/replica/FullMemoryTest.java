@@ -70,7 +70,8 @@ class FullMemoryTest {
         try (LocalReplicas cluster = new LocalReplicas(directory, 1, options())) {
             cluster.limits = new SpaceLimits(Long.MAX_VALUE, 0, Long.MAX_VALUE, 1000);
             Replica node = cluster.start(0);
-            await(() -> node.status().isReady() && FeatureLevel.CLIENT_SESSIONS.isIn(node.view().featureLevel()));
+            await(() -> node.status().isReady()
+                    && FeatureLevel.CLIENT_SESSIONS.isIn(node.view().featureLevel()));
             forLeases(node, 1, id -> new OpenClientSession(new GrantLease(id, 600)));
             LongFunction<Reply> put = sequence -> node.write(new SessionWrite(
                             new RequestId(1, sequence, 0), 0, null, Operation.Put.of(new byte[] {1}, new byte[2000])))

@@ -59,7 +59,8 @@ class TurnsTest {
     private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
     private final AtomicLong clock = new AtomicLong();
     private final Turns turns = new Turns(store, ReplicaOptions.defaults(), clock::get, ticks::add);
-    private final Access access = new Access(store, turns, new Levels(() -> CompletableFuture.completedFuture(true)), false);
+    private final Access access =
+            new Access(store, turns, new Levels(() -> CompletableFuture.completedFuture(true)), false);
 
     @AfterEach
     void stop() {

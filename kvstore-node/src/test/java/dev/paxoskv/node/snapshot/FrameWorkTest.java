@@ -88,8 +88,7 @@ class FrameWorkTest {
 
     private static CapturedFrames framesOf(CapturedState state) {
         return new CapturedFrames(
-                state,
-                SnapshotHeader.of(state, Sample.GENESIS, new TreeMap<>(), Limits.DEFAULT, 1, 1));
+                state, SnapshotHeader.of(state, Sample.GENESIS, new TreeMap<>(), Limits.DEFAULT, 1, 1));
     }
 
     /** Copies the state through a snapshot, and checks the copy. */

@@ -54,14 +54,16 @@ class RoundTripTest {
     @ParameterizedTest
     @CsvSource({"memory", "mvstore"})
     void restoresARecordedSnapshotOfFormat1(String engine) throws IOException {
-        Sample sample = new Sample(new MemoryStateStore(), 2, 1_500, 1).fill().fill().run(20);
+        Sample sample =
+                new Sample(new MemoryStateStore(), 2, 1_500, 1).fill().fill().run(20);
         try (NodeStorage to = open(engine, "to")) {
             try (StateInstall install = to.install()) {
                 StateFiller filler = StateFiller.sameCluster(install.state(), Limits.DEFAULT);
                 SnapshotFile.read(new ByteArrayInputStream(Snapshots.ofFormat1("large")), filler);
                 SnapshotHeader header = filler.complete();
                 assertThat(header.format()).isEqualTo(SnapshotFormat.BY_KEY);
-                assertThat(List.of(header.liveEntries(), header.historyEntries())).allMatch(entries -> entries > 1024);
+                assertThat(List.of(header.liveEntries(), header.historyEntries()))
+                        .allMatch(entries -> entries > 1024);
                 install.complete(header.slot(), new TreeMap<>());
             }
             assertSame(new StateMachine(to.state(), Limits.DEFAULT), sample.machine());
@@ -212,9 +214,7 @@ class RoundTripTest {
         StateFiller filler = StateFiller.otherCluster(to.sink(), Limits.DEFAULT);
         SnapshotFile.read(new ByteArrayInputStream(Snapshots.file(sample.capture())), filler);
 
-        assertThat(filler.complete().sessionBytes())
-                .as("the tables")
-                .isLessThan(1000);
+        assertThat(filler.complete().sessionBytes()).as("the tables").isLessThan(1000);
         StateMachine restored = new StateMachine(to, Limits.DEFAULT);
         for (int user = 0; user < 2000; user++) {
             assertThat(restored.view().authorOf(user + 2L).user()).isEqualTo("user" + user);

@@ -19,7 +19,8 @@ class AdmissionTest {
 
     @Test
     void admitsMemberOfSameCluster() {
-        assertThat(Admission.check(hello().build(), SELF, BOOK, false)).isEqualTo(new Admission.Admitted(Envelope.OLDEST_VERSION));
+        assertThat(Admission.check(hello().build(), SELF, BOOK, false))
+                .isEqualTo(new Admission.Admitted(Envelope.OLDEST_VERSION));
     }
 
     @Test
@@ -31,7 +32,8 @@ class AdmissionTest {
     @Test
     void admitsUnknownMembersUpToLimit() {
         Handshake unknown = hello().setFromMember(5).build();
-        assertThat(Admission.check(unknown, SELF, BOOK, true)).isEqualTo(new Admission.Admitted(Envelope.OLDEST_VERSION));
+        assertThat(Admission.check(unknown, SELF, BOOK, true))
+                .isEqualTo(new Admission.Admitted(Envelope.OLDEST_VERSION));
         assertThat(Admission.check(unknown, SELF, BOOK, false)).isInstanceOf(Admission.Denied.class);
     }
 

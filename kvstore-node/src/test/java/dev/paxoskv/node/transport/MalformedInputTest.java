@@ -304,7 +304,9 @@ class MalformedInputTest {
                         .setToMember(node.self.member().value())
                         .setVersionMin(1)
                         .setVersionMax(Envelope.PROTOCOL_VERSION)
-                        .setInstance(Instance.newBuilder().setProcess(stranger.standing.process()).setStartedAt(stranger.address()))
+                        .setInstance(Instance.newBuilder()
+                                .setProcess(stranger.standing.process())
+                                .setStartedAt(stranger.address()))
                         .setName("n3"))
                 .build();
     }

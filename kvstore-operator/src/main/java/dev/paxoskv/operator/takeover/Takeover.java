@@ -4,7 +4,6 @@ import dev.paxoskv.client.internal.wire.FollowProgress;
 import dev.paxoskv.operator.Rejection;
 import dev.paxoskv.operator.api.v1alpha1.CutoverSpec;
 import dev.paxoskv.operator.api.v1alpha1.FollowStatus;
-import dev.paxoskv.operator.api.v1alpha1.PaxosKVCluster;
 import dev.paxoskv.operator.api.v1alpha1.PaxosKVClusterStatus;
 import dev.paxoskv.operator.dependent.EtcdAccess;
 import dev.paxoskv.operator.dependent.ForeignObjectException;
@@ -148,8 +147,8 @@ public record Takeover(
                     .of(wait, job == null ? "" : JobProgress.read(client, job).text()));
         }
         if (members.paused()) {
-            return Optional.of(unchanged(
-                    Reason.TakeoverBlocked, "the operator changes nothing: see the condition Paused"));
+            return Optional.of(
+                    unchanged(Reason.TakeoverBlocked, "the operator changes nothing: see the condition Paused"));
         }
         perform(step, rendered, jobs);
         return Optional.empty();

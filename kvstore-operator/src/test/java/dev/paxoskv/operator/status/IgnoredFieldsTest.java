@@ -97,6 +97,7 @@ class IgnoredFieldsTest {
         String config = "config: {storage.tail-slots: '7'}";
         assertThat(warning("0.5.0", Mode.SelfManaged, config)).isEmpty();
         assertThat(warning("0.6.0", Mode.SelfManaged, config))
-                .isEqualTo("spec.config.storage.tail-slots is ignored, because spec.version does not have this setting");
+                .isEqualTo(
+                        "spec.config.storage.tail-slots is ignored, because spec.version does not have this setting");
     }
 }

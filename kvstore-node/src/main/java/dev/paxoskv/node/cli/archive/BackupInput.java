@@ -83,7 +83,8 @@ public record BackupInput(
         Optional<ClusterId> wanted = Optional.ofNullable(cluster).map(BackupInput::clusterId);
         try (ArchiveStore store = location.openToRead(keys)) {
             try {
-                return use.of(Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));
+                return use.of(
+                        Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));
             } catch (IOException e) {
                 throw new CommandFailure(ExitCode.ERROR, "cannot read " + store + ": " + Causes.of(e));
             }

@@ -38,10 +38,13 @@ final class Needs {
                                     + " is gone or being deleted, so Kubernetes would delete it again"
                             : "its data was deleted with its content " + key.name());
         }
-        if (found.kindFields() instanceof KindFields.Content(String uid) && !uid.isEmpty() && !uid.equals(object.uid())) {
+        if (found.kindFields() instanceof KindFields.Content(String uid)
+                && !uid.isEmpty()
+                && !uid.equals(object.uid())) {
             return Optional.of("its content " + key.name() + " is now bound to another snapshot");
         }
-        return found.kindFields() instanceof KindFields.Node node && object.kindFields() instanceof KindFields.Workload pod
+        return found.kindFields() instanceof KindFields.Node node
+                        && object.kindFields() instanceof KindFields.Workload pod
                 ? node.evictions().stream()
                         .filter(taint -> pod.tolerations().stream().noneMatch(each -> each.tolerates(taint)))
                         .findFirst()

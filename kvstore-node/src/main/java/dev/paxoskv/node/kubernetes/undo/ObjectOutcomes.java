@@ -203,7 +203,9 @@ final class ObjectOutcomes {
         ObjectKey key = object.key();
         StoredObject service = key.is("endpoints") ? old.get(key.sibling(ObjectKey.SERVICES, key.name())) : null;
         return object.kindFields() instanceof KindFields.Recreated
-                || (service != null && service.kindFields() instanceof KindFields.Service fields && fields.hasSelector());
+                || (service != null
+                        && service.kindFields() instanceof KindFields.Service fields
+                        && fields.hasSelector());
     }
 
     private Optional<String> obstacle(StoredObject object) {

@@ -44,7 +44,12 @@ public final class Planner {
      * @param oldValues receives the old value of each key that the plan may name, because the plan has no values
      */
     public static UndoPlan plan(
-            NamespaceOrCrd target, long revision, KeyReader then, KeyReader now, Instant time, Consumer<KeyValue> oldValues) {
+            NamespaceOrCrd target,
+            long revision,
+            KeyReader then,
+            KeyReader now,
+            Instant time,
+            Consumer<KeyValue> oldValues) {
         Planner planner = new Planner(target, then, now, time);
         Long backSince = planner.checkTarget(revision);
         return planner.plan(planner.readOld(oldValues), backSince);

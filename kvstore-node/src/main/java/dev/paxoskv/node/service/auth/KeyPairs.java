@@ -56,7 +56,8 @@ final class KeyPairs {
         KeyPairGenerator pairs = KeyPairGenerator.getInstance("EC");
         pairs.initialize(new ECGenParameterSpec(name));
         ECPrivateKey key = (ECPrivateKey) Pem.key(file, pairs.generateKeyPair().getPublic());
-        return with(key, SECNamedCurves.getByName(name).getG().multiply(key.getS()).getEncoded(false));
+        return with(
+                key, SECNamedCurves.getByName(name).getG().multiply(key.getS()).getEncoded(false));
     }
 
     private static KeyPair edwards(Path file) throws TlsException, GeneralSecurityException {
@@ -66,8 +67,12 @@ final class KeyPairs {
         return with(
                 key,
                 seed.length == Ed25519PrivateKeyParameters.KEY_SIZE
-                        ? new Ed25519PrivateKeyParameters(seed).generatePublicKey().getEncoded()
-                        : new Ed448PrivateKeyParameters(seed).generatePublicKey().getEncoded());
+                        ? new Ed25519PrivateKeyParameters(seed)
+                                .generatePublicKey()
+                                .getEncoded()
+                        : new Ed448PrivateKeyParameters(seed)
+                                .generatePublicKey()
+                                .getEncoded());
     }
 
     private static KeyPair with(PrivateKey key, byte[] point) throws GeneralSecurityException {

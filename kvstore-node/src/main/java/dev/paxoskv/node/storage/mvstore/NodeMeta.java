@@ -54,9 +54,8 @@ final class NodeMeta {
     void requireKnownFormat() {
         long format = format();
         if (format != TWO_MAPS && format != FORMAT) {
-            throw new StorageException(
-                    path + " has format " + format + ", but this version supports only formats " + TWO_MAPS
-                            + " and " + FORMAT + ". Start the version of PaxosKV that wrote it, or a newer one.");
+            throw new StorageException(path + " has format " + format + ", but this version supports only formats "
+                    + TWO_MAPS + " and " + FORMAT + ". Start the version of PaxosKV that wrote it, or a newer one.");
         }
     }
 

@@ -95,7 +95,8 @@ final class Scene {
     private void addMembers() {
         Member learner = new Member(new MemberId(2), "n2", Member.Role.LEARNER, "h2:3000", "h2:4000", "h2:5000");
         cluster.change(1, new Change.AddLearner(learner)).join();
-        cluster.change(2, new Change.RaiseFeatures(FeatureLevel.CLASSES.number())).join();
+        cluster.change(2, new Change.RaiseFeatures(FeatureLevel.CLASSES.number()))
+                .join();
         for (int i = 2; i <= 3; i++) {
             String host = "h" + i;
             cluster.running(

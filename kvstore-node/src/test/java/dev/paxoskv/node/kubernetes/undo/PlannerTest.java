@@ -50,7 +50,8 @@ class PlannerTest extends PlannerTestBase {
         Manifest own = service("specs/a", "{}");
         deleted(Manifest.namespace("specs"), own, service("other/b", "{}"));
 
-        assertThat(stages(NamespaceOrCrd.namespace("/registry", "specs"))).containsExactly(stage(own), "namespaces/specs");
+        assertThat(stages(NamespaceOrCrd.namespace("/registry", "specs")))
+                .containsExactly(stage(own), "namespaces/specs");
     }
 
     @Test

@@ -44,7 +44,8 @@ class ConversionTest {
             for (int number = 1; number <= KEYS; number++) {
                 maps.states().live(0).put(key(number), new Version(number, 0, number, 1, 0, value(number)));
             }
-            byte[] format = ByteBuffer.allocate(Long.BYTES).putLong(NodeMeta.TWO_MAPS).array();
+            byte[] format =
+                    ByteBuffer.allocate(Long.BYTES).putLong(NodeMeta.TWO_MAPS).array();
             maps.meta().put("node/format", format);
             maps.store().commit();
             maps.store().sync();

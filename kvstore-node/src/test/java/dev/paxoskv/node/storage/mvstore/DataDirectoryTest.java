@@ -241,7 +241,8 @@ class DataDirectoryTest {
         open().close();
         try (StoreFile maps = StoreFile.open(
                 new DirectoryDisk(directory), StoreFile.NAME, Disk.Access.WRITE, 1, SafeFileStore::new)) {
-            maps.meta().put("node/format", ByteBuffer.allocate(8).putLong(format).array());
+            maps.meta()
+                    .put("node/format", ByteBuffer.allocate(8).putLong(format).array());
             maps.store().commit();
             maps.store().sync();
         }

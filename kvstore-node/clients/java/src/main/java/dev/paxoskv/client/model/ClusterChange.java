@@ -5,5 +5,4 @@ package dev.paxoskv.client.model;
  *
  * @param configEpoch the epoch of the members afterwards
  */
-public record ClusterChange(
-        long configEpoch, long logIndex) {}
+public record ClusterChange(long configEpoch, long logIndex) {}

@@ -24,10 +24,5 @@ public record MemberInfo(
      * @param durableIndex the last log index that it has on disk
      * @param lag the number of committed log entries that it lacks
      */
-    public record Progress(
-            boolean connected,
-            long commitIndex,
-            long durableIndex,
-            long lag,
-            int protocolVersion) {}
+    public record Progress(boolean connected, long commitIndex, long durableIndex, long lag, int protocolVersion) {}
 }

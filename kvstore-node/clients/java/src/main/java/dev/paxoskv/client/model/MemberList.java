@@ -9,8 +9,4 @@ import java.util.List;
  * @param configCommitted false while a change is in progress
  * @param removed the ids of former members
  */
-public record MemberList(
-        long configEpoch,
-        boolean configCommitted,
-        List<MemberInfo> members,
-        List<String> removed) {}
+public record MemberList(long configEpoch, boolean configCommitted, List<MemberInfo> members, List<String> removed) {}

@@ -167,9 +167,7 @@ public final class Newcomers {
             } else if (plan.mode() == Mode.JOIN && place.serves()) {
                 Configuration known = latest(place);
                 Publication own = new Publication(place.name(), ":4000", ":5000", List.of("https://" + place.name()));
-                known.member(place.id())
-                        .flatMap(own::next)
-                        .ifPresent(change -> request(place, change));
+                known.member(place.id()).flatMap(own::next).ifPresent(change -> request(place, change));
             }
         }
 

@@ -16,7 +16,9 @@ final class TimeDefects {
                         "stamps before all members know them",
                         RULE,
                         List.of(new Patch(
-                                "paxos/CommandQueue.java", "FeatureLevel.STAMPS.isIn(featureLevel) ? clock : null", "clock"))),
+                                "paxos/CommandQueue.java",
+                                "FeatureLevel.STAMPS.isIn(featureLevel) ? clock : null",
+                                "clock"))),
                 new Defect(
                         "a restart forgets the times",
                         RULE,

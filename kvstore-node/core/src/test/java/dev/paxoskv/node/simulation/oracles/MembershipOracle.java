@@ -141,7 +141,10 @@ public final class MembershipOracle {
         require(member.demoted() == (hasVoted && !next.isVoter(member.id())), "demotions are recorded", () -> what);
         if (member.demoted()) {
             require(!member.awaitsPromotion(), "demoted members stay learners", () -> what);
-            require(next.featureLevel() >= FeatureLevel.FOLLOW.number(), "the feature level allows the change", () -> what);
+            require(
+                    next.featureLevel() >= FeatureLevel.FOLLOW.number(),
+                    "the feature level allows the change",
+                    () -> what);
         }
     }
 

@@ -65,7 +65,10 @@ final class TimeOracle {
     void proposed(Node node, Entry entry) {
         if (stampOf(entry) != null && proposed.putIfAbsent(entry, world.millis()) == null) {
             int level = world.oracles().membership().latest().featureLevel();
-            require(level >= FeatureLevel.STAMPS.number(), "feature level", () -> node.name() + " stamps a batch at level " + level);
+            require(
+                    level >= FeatureLevel.STAMPS.number(),
+                    "feature level",
+                    () -> node.name() + " stamps a batch at level " + level);
         }
     }
 

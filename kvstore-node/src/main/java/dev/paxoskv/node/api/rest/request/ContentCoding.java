@@ -51,7 +51,8 @@ final class ContentCoding {
             default ->
                 throw new ProblemException(Problem.ofStatus(
                         415,
-                        "cannot decode the Content-Encoding \"" + coding + "\"; send the body with gzip, with deflate or"
+                        "cannot decode the Content-Encoding \"" + coding
+                                + "\"; send the body with gzip, with deflate or"
                                 + " uncompressed, or omit the header to store the compressed bytes"));
         };
     }

@@ -212,7 +212,8 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case REPLY_TOO_LARGE, TOO_MANY_KEYS -> none(400, name, code.message());
             case FOLLOWING, SEALED -> none(503, "not_serving", code.message());
             case NOT_FOLLOWING, FOLLOW_CONFLICT, INVALID_FOLLOW_REQUEST, COPY_DIFFERS -> badRequest(code.message());
-            case FENCED, FENCE_UNAVAILABLE, EVIDENCE_UNAVAILABLE, COPIED_USERS_UNAVAILABLE -> none(503, "not_serving", code.message());
+            case FENCED, FENCE_UNAVAILABLE, EVIDENCE_UNAVAILABLE, COPIED_USERS_UNAVAILABLE ->
+                none(503, "not_serving", code.message());
             case INVALID_FENCE -> badRequest(code.message());
             case SESSION_ENDED, RESULT_RELEASED -> new Problem(410, name, code.message(), Effect.UNKNOWN);
             case SESSION_FULL -> none(429, name, code.message());

@@ -22,10 +22,7 @@ class JsonInputTest {
 
     @Texts
     record Strings(
-            String value,
-            @AlsoNumber(floating = true) String ttl,
-            String id,
-            String peerAddress) {}
+            String value, @AlsoNumber(floating = true) String ttl, String id, String peerAddress) {}
 
     record Typed(String name, @Nullable String password, long maxKeys) {}
 

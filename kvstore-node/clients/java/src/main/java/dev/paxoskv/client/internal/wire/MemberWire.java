@@ -9,18 +9,9 @@ public final class MemberWire {
     public record Transfer(String memberId) {}
 
     @Texts
-    public record NewMember(
-            String memberId,
-            String name,
-            String peerAddress,
-            String httpAddress,
-            String grpcAddress) {}
+    public record NewMember(String memberId, String name, String peerAddress, String httpAddress, String grpcAddress) {}
 
     /** An empty field keeps its value. */
     @Texts
-    public record Update(
-            String name,
-            String peerAddress,
-            String httpAddress,
-            String grpcAddress) {}
+    public record Update(String name, String peerAddress, String httpAddress, String grpcAddress) {}
 }
