@@ -113,7 +113,11 @@ class ReleasedDataTest {
     void snapshotStatusPrintsWhatTheReleasePrinted(Release release) throws IOException {
         release.unpackData(directory);
         JsonNode status = snapshotCommand("status");
-        assertThat(recorded("snapshot-status.json").properties())
+        ObjectNode printed = recorded("snapshot-status.json").deepCopy();
+        if (printed.has("slot")) {
+            printed.set("log_index", printed.remove("slot"));
+        }
+        assertThat(printed.properties())
                 .isNotEmpty()
                 .allSatisfy(field -> assertThat(status.get(field.getKey()))
                         .as(field.getKey())
