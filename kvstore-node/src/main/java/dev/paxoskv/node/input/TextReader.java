@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.apache.commons.io.ByteOrderMark;
-import org.apache.commons.io.Charsets;
 import org.apache.commons.io.input.BOMInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +53,7 @@ public final class TextReader extends Reader {
     }
 
     static Charset charsetOf(BOMInputStream bytes) throws IOException {
-        return Charsets.toCharset(bytes.getBOMCharsetName(), StandardCharsets.UTF_8);
+        return bytes.hasBOM() ? Charset.forName(bytes.getBOMCharsetName()) : StandardCharsets.UTF_8;
     }
 
     /** Reads a whole file of at most {@code maxChars} characters. A pipe is {@linkplain SmallFiles read once}. */
