@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param port from 1 to 65535
  */
 public record Address(String host, int port) {
-    static final int LAST_PORT = Hosts.LAST_PORT;
+    public static final int LAST_PORT = Hosts.LAST_PORT;
 
     /**
      * Checks the port.
@@ -55,7 +55,7 @@ public record Address(String host, int port) {
      * @param what the name of the result, for the message
      * @throws ConfigException if the port is out of range
      */
-    Address plus(int offset, String what) {
+    public Address plus(int offset, String what) {
         int derived = port + offset;
         if (derived < 1 || derived > LAST_PORT) {
             throw new ConfigException(what + " would follow from port " + port + " as " + derived

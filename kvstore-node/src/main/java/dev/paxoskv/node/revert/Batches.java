@@ -71,19 +71,19 @@ public final class Batches {
     private final PlanSize reserved;
     private PlanSize size;
 
-    Batches(Store store, Listener listener) {
+    public Batches(Store store, Listener listener) {
         this(store, listener, PlanSize.EMPTY);
     }
 
     /** @param reserved the room for the conditions that the store adds to each transaction */
-    Batches(Store store, Listener listener, PlanSize reserved) {
+    public Batches(Store store, Listener listener, PlanSize reserved) {
         this.store = store;
         this.listener = listener;
         this.reserved = reserved;
         size = reserved;
     }
 
-    void add(Step step) {
+    public void add(Step step) {
         if (!size.plus(step).isOneTransaction()) {
             flush();
         }
@@ -91,7 +91,7 @@ public final class Batches {
         size = size.plus(step);
     }
 
-    void flush() {
+    public void flush() {
         if (!batch.isEmpty()) {
             write(List.copyOf(batch));
         }

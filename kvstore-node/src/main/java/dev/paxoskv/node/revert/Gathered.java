@@ -2,6 +2,7 @@ package dev.paxoskv.node.revert;
 
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,7 +43,7 @@ public record Gathered(PlanSize size, List<Mark> marks, boolean hasOthers) {
 
     /** Returns the marked keys before the rest of a comparison, in their order. */
     List<byte[]> keys(Comparison rest, History history) {
-        Set<Mark> wanted = Set.copyOf(marks);
+        Set<Mark> wanted = new HashSet<>(marks);
         TreeSet<byte[]> keys = new TreeSet<>(Keys.ORDER);
         for (long revision : marks.stream().mapToLong(Mark::revision).distinct().toArray()) {
             history.view().keysChangedBy(revision, rest.selection().start(), rest.start(), key -> {

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rest of a revert whose plan is a comparison of two revisions. Unlike a {@link PlanFile}, it is small enough for a
+ * The rest of a revert whose plan is a comparison of two revisions. Unlike a plan in a file, it is small enough for a
  * client to carry between requests, but needs the store to keep both revisions.
  *
  * @param plan the remaining keys of this pass; the newer revision is the state that the user has seen

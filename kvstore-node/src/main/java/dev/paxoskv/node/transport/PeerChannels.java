@@ -36,27 +36,27 @@ public final class PeerChannels implements AutoCloseable {
         this(tls, InstantSource.system());
     }
 
-    PeerChannels(NodeTls tls, InstantSource clock) {
+    public PeerChannels(NodeTls tls, InstantSource clock) {
         this.tls = tls;
         this.clock = clock;
     }
 
-    NodeTls tls() {
+    public NodeTls tls() {
         return tls;
     }
 
     /** Whether the certificate at the other end of a connection has expired or was revoked; false for plain text. */
-    boolean hasLapsed(@Nullable SSLSession session) {
+    public boolean hasLapsed(@Nullable SSLSession session) {
         return session != null && tls.hasLapsed(session, clock.instant());
     }
 
     /** The thread, for tasks that run now or later. */
-    EventLoop loop() {
+    public EventLoop loop() {
         return loop;
     }
 
     /** The thread for the connections of snapshots. It starts with the first one. */
-    EventLoop snapshotLoop() {
+    public EventLoop snapshotLoop() {
         return snapshots.next();
     }
 
@@ -89,7 +89,7 @@ public final class PeerChannels implements AutoCloseable {
      *
      * @param maxReplyBytes the maximum size of a message
      */
-    ManagedChannel openForSnapshot(String address, int maxReplyBytes) {
+    public ManagedChannel openForSnapshot(String address, int maxReplyBytes) {
         return open(GrpcChannels.to(address), address, maxReplyBytes, snapshotLoop());
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param watchersPerStream the most watchers that share a gRPC stream
  * @param leaseTtl seconds that a lease lives
  */
-record BenchPlan(
+public record BenchPlan(
         TargetKind target,
         List<Endpoint> endpoints,
         @Nullable ClientTls tls,
@@ -46,5 +46,5 @@ record BenchPlan(
     }
 
     /** The address of a server. */
-    record Endpoint(String host, int port) {}
+    public record Endpoint(String host, int port) {}
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param watched in the measured time
  * @param servers null if the server processes were not measured
  */
-record BenchResult(
+public record BenchResult(
         BenchPlan plan,
         double seconds,
         Histogram latencies,
@@ -22,23 +22,23 @@ record BenchResult(
         WatchTraffic watched,
         @Nullable ServerUse servers) {
 
-    long operations() {
+    public long operations() {
         return latencies.getTotalCount();
     }
 
-    double operationsPerSecond() {
+    public double operationsPerSecond() {
         return operations() / seconds;
     }
 
-    long errorCount() {
+    public long errorCount() {
         return errors.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Returns {@code cpuSeconds} per 10,000 operations; 0 if there were no operations. */
-    double per10kOperations(double cpuSeconds) {
+    public double per10kOperations(double cpuSeconds) {
         return operations() == 0 ? 0 : cpuSeconds * 10_000 / operations();
     }
 
     /** CPU seconds used by all servers and by this client in the measured time, and the memory of the servers at its end. */
-    record ServerUse(double serverCpuSeconds, double clientCpuSeconds, List<ServerProcesses.Memory> memory) {}
+    public record ServerUse(double serverCpuSeconds, double clientCpuSeconds, List<ServerProcesses.Memory> memory) {}
 }

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.bench;
 
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one benchmark: loads the keys if needed, warms up, measures, and lets the clients finish. The calling thread only
  * checks once per second, and prints a line to {@code progress} each time.
  */
-final class BenchRun {
+public final class BenchRun {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final int MAX_LOAD_ERRORS = 1_000;
 
@@ -26,14 +26,14 @@ final class BenchRun {
     private final Measurements measurements = new Measurements();
     private final KeySpace space;
 
-    BenchRun(BenchPlan plan, ServerProcesses servers, PrintStream progress) {
+    public BenchRun(BenchPlan plan, ServerProcesses servers, PrintStream progress) {
         this.plan = plan;
         this.servers = servers;
         this.progress = progress;
         space = new KeySpace(plan.keys(), plan.valueSize(), plan.seed());
     }
 
-    BenchResult run() throws InterruptedException, IOException {
+    public BenchResult run() throws InterruptedException, IOException {
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("bench-clients").factory());
         try (BenchTarget target = plan.target().open(plan)) {
@@ -57,12 +57,12 @@ final class BenchRun {
             progress.printf(Locale.ROOT, "load     %,d of %,d keys%n", written.getTotalCount(), plan.keys());
             if (measurements.errorCount() > MAX_LOAD_ERRORS) {
                 clients.stop();
-                throw new CommandFailure(ExitCode.ERROR, "cannot write the keys: " + measurements.errors());
+                throw new OperationFailure(Kind.FAILED, "cannot write the keys: " + measurements.errors());
             }
         }
         measurements.takeLatencies();
         if (measurements.errorCount() > 0) {
-            throw new CommandFailure(ExitCode.ERROR, "not all keys could be written: " + measurements.errors());
+            throw new OperationFailure(Kind.FAILED, "not all keys could be written: " + measurements.errors());
         }
     }
 

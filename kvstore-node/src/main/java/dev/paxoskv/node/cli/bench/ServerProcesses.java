@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * CPU time and memory of the server processes, read from {@code /proc} on Linux. {@code stat} has the CPU time of all
  * threads in ticks of 10 ms; {@code status} has the current and peak resident memory.
  */
-final class ServerProcesses {
+public final class ServerProcesses {
     private static final double TICKS_PER_SECOND = 100;
     /** Indexes of utime and stime among the fields after the command name (proc(5), fields 14 and 15). */
     private static final int USER_TICKS = 11;
@@ -22,13 +22,13 @@ final class ServerProcesses {
     private final Path proc;
     private final List<Long> pids;
 
-    ServerProcesses(Path proc, List<Long> pids) {
+    public ServerProcesses(Path proc, List<Long> pids) {
         this.proc = proc;
         this.pids = pids;
     }
 
     /** Returns true if there are processes to measure and this is Linux. */
-    boolean isMeasurable() {
+    public boolean isMeasurable() {
         return !pids.isEmpty() && Files.isReadable(proc.resolve("self/stat"));
     }
 
@@ -76,5 +76,5 @@ final class ServerProcesses {
     }
 
     /** Resident memory of a process in KiB. */
-    record Memory(long pid, long currentKib, long peakKib) {}
+    public record Memory(long pid, long currentKib, long peakKib) {}
 }

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.bench;
 import java.util.Locale;
 
 /** The measured interface. */
-enum TargetKind {
+public enum TargetKind {
     /** etcd v3 over gRPC: the client port of PaxosKV or etcd. */
     ETCD,
     /** PaxosKV's REST v1. */
@@ -11,7 +11,7 @@ enum TargetKind {
     /** etcd's JSON gateway. */
     ETCD_JSON;
 
-    String defaultEndpoint() {
+    public String defaultEndpoint() {
         return switch (this) {
             case ETCD -> "localhost:5000";
             case REST -> "localhost:4000";

@@ -5,7 +5,7 @@ package dev.paxoskv.node.cli.bench;
  *
  * @param messages the responses that had at least one event
  */
-record WatchTraffic(long messages, long events) {
+public record WatchTraffic(long messages, long events) {
     static final WatchTraffic NONE = new WatchTraffic(0, 0);
 
     WatchTraffic since(WatchTraffic earlier) {
@@ -13,7 +13,7 @@ record WatchTraffic(long messages, long events) {
     }
 
     /** Requires at least one event. */
-    double messagesPerEvent() {
+    public double messagesPerEvent() {
         return (double) messages / events;
     }
 }

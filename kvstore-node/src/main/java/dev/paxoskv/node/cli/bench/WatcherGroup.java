@@ -5,8 +5,8 @@ import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.etcd.WatchResponse;
-import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.restclient.OperationFailure.Kind;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -69,8 +69,8 @@ final class WatcherGroup {
         }
         try {
             if (!created.await(timeoutMillis, TimeUnit.MILLISECONDS)) {
-                throw new CommandFailure(
-                        ExitCode.ERROR,
+                throw new OperationFailure(
+                        Kind.FAILED,
                         created.getCount() + " of " + watchers + " watchers were not created within " + timeoutMillis
                                 + " ms" + (failure == null ? "" : ": " + failure));
             }

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.bench;
 import java.util.SplittableRandom;
 
 /** The mix of operations in a run. */
-enum Workload {
+public enum Workload {
     PUT,
     GET,
     /** Nine linearizable gets per put. */
@@ -59,12 +59,12 @@ enum Workload {
     }
 
     /** Whether the keys must exist before the run. */
-    boolean needsKeys() {
+    public boolean needsKeys() {
         return this != PUT && this != WATCH && this != LEASE && this != LEASE_GRANT;
     }
 
     /** Whether this workload needs the etcd API over gRPC. */
-    boolean needsGrpc() {
+    public boolean needsGrpc() {
         return switch (this) {
             case PUT, GET, MIX, SERIALIZABLE_GET -> false;
             case COMPARE_AND_SET, RANGE, PAGE, WATCH, LEASE, LEASE_GRANT -> true;

@@ -13,13 +13,13 @@ import dev.paxoskv.node.snapshot.etcd.EtcdSummary;
  *
  * @param snapshot the snapshot
  */
-record EtcdReport(EtcdSummary snapshot) {
+public record EtcdReport(EtcdSummary snapshot) {
 
-    void print(Console console, Output output) {
+    public void print(Console console, Output output) {
         output.print(console, table(), () -> json(snapshot));
     }
 
-    TextTable table() {
+    public TextTable table() {
         TextTable table = new TextTable(
                 "FORMAT", "REVISION", "COMPACTED", "VERSIONS", "LEASES", "USERS", "ROLES", "LOGIN", "SIZE", "SHA-256");
         String sha256 = snapshot.sha256();
@@ -38,7 +38,7 @@ record EtcdReport(EtcdSummary snapshot) {
     }
 
     /** The object that programs get; 64-bit numbers as text. */
-    static ObjectNode json(EtcdSummary snapshot) {
+    public static ObjectNode json(EtcdSummary snapshot) {
         return OutputJson.object()
                 .put("format", "etcd")
                 .put("revision", Long.toString(snapshot.revision()))

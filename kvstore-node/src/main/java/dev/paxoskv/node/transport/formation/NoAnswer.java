@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 
 /** Why {@link PeerIdentify} got no answer from an address. Only {@link #VACANT} proves that no node runs there. */
-enum NoAnswer {
+public enum NoAnswer {
     /** The host has refused the connection. */
     VACANT,
     /** The host was not reached. It may be lost, or this machine may be cut off, or lack the address family. */
@@ -22,7 +22,7 @@ enum NoAnswer {
 
     private static final int LONGEST_REASON = 400;
 
-    static NoAnswer of(Throwable failure) {
+    public static NoAnswer of(Throwable failure) {
         if (unwrapped(failure) instanceof IllegalArgumentException) {
             return UNUSABLE;
         }
@@ -34,7 +34,7 @@ enum NoAnswer {
     }
 
     /** Describes a failure in one line, which is the same for each repetition. */
-    static String reason(Throwable failure) {
+    public static String reason(Throwable failure) {
         Throwable root = Throwables.getRootCause(failure);
         String cause = root.getMessage() == null ? root.toString() : root.getMessage();
         String text = switch (of(failure)) {

@@ -8,7 +8,6 @@ import dev.paxoskv.node.api.etcd.LocalEtcd;
 import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -163,19 +162,6 @@ class BenchCommandTest {
             // The first request is due at once, and the schedule restarts after the empty warm-up.
             assertThat((double) etcd.puts.sum()).isPositive().isLessThanOrEqualTo(50 * seconds + 2);
         }
-    }
-
-    @Test
-    void translatesOperationsForTheJsonGateway() {
-        EtcdJsonDialect dialect = new EtcdJsonDialect();
-        BenchOperation get = new BenchOperation.Get(new byte[] {'k'}, false);
-
-        HttpDialect.Request put = dialect.request(new BenchOperation.Put(new byte[] {'k'}, new byte[] {(byte) 0xff}));
-
-        assertThat(put.uri()).isEqualTo("/v3/kv/put");
-        assertThat(put.body().toString()).isEqualTo("{\"key\":\"aw==\",\"value\":\"/w==\"}");
-        assertThat(dialect.errorIn(get, 200, Buffer.buffer("{\"header\":{}}"))).isEqualTo("key is missing");
-        assertThat(dialect.errorIn(get, 503, Buffer.buffer())).isEqualTo("HTTP 503");
     }
 
     @Test

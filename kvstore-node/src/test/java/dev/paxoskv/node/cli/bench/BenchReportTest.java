@@ -31,7 +31,7 @@ class BenchReportTest {
 
     /** A thousand operations of 1 to 1000 ms in four seconds. */
     private static BenchResult result(Map<String, Long> errors, BenchResult.@Nullable ServerUse servers) {
-        Histogram latencies = new Histogram(1, Measurements.MAX_MICROS, Measurements.DIGITS);
+        Histogram latencies = new Histogram(3);
         for (int millis = 1; millis <= 1000; millis++) {
             latencies.recordValue(millis * 1000L);
         }
@@ -55,7 +55,7 @@ class BenchReportTest {
                 100,
                 100,
                 3600);
-        return new BenchResult(plan, 4, latencies, new TreeMap<>(errors), WatchTraffic.NONE, servers);
+        return new BenchResult(plan, 4, latencies, new TreeMap<>(errors), new WatchTraffic(0, 0), servers);
     }
 
     private static BenchResult.ServerUse use() {
