@@ -5,7 +5,7 @@
 //
 //	go get k8s.io/client-go@VERSION k8s.io/apiextensions-apiserver@VERSION k8s.io/kube-aggregator@VERSION
 //	go mod tidy
-//	go run . ../../main/resources/dev/paxoskv/node/kubernetes/schema.gz
+//	go run . ../../main/resources/dev/paxoskv/node/data/kubernetes/schema.gz
 package main
 
 import (

@@ -1,9 +1,9 @@
 package dev.paxoskv.node.aging;
 
-import dev.paxoskv.node.admission.UnreadAnswers;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.TestCluster;
+import dev.paxoskv.node.server.admission.UnreadAnswers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

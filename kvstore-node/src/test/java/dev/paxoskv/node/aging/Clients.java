@@ -2,7 +2,7 @@ package dev.paxoskv.node.aging;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.paxoskv.node.aging.Connection.Kind;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpVersion;

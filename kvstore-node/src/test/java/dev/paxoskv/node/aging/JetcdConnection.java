@@ -7,7 +7,7 @@ import dev.paxoskv.etcd.KVGrpc;
 import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.etcd.RangeStreamResponse;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;

@@ -6,7 +6,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.paxoskv.node.executable.OwnClasses;
+import dev.paxoskv.node.platform.executable.OwnClasses;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -28,13 +28,13 @@ class LibraryInternalsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            io\\.vertx\\.(.*\\.)?(impl|internal|spi\\.transport)\\..*; network.HttpChannels
-            io\\.vertx\\.core\\.spi\\.tls\\..*; runtime.HttpsPort
-            io\\.grpc\\.(.*\\.)?(Internal|internal\\.).*; network.PortProtocols
-            io\\.quarkus\\.runtime\\.Application(LifecycleManager)?; runtime.QuarkusHost
-            io\\.netty\\.channel\\.unix\\.\\w+UnixChannelOption; network.FastRetransmission
-            java\\.lang\\.classfile\\..*; cli.aot.UpgradeJar
-            org\\.h2\\.mvstore\\.RandomAccessStore; storage.mvstore.chunk.DiskFileStore
+            io\\.vertx\\.(.*\\.)?(impl|internal|spi\\.transport)\\..*; platform.network.HttpChannels
+            io\\.vertx\\.core\\.spi\\.tls\\..*; server.runtime.HttpsPort
+            io\\.grpc\\.(.*\\.)?(Internal|internal\\.).*; platform.network.PortProtocols
+            io\\.quarkus\\.runtime\\.Application(LifecycleManager)?; server.runtime.QuarkusHost
+            io\\.netty\\.channel\\.unix\\.\\w+UnixChannelOption; platform.network.FastRetransmission
+            java\\.lang\\.classfile\\..*; main.aot.UpgradeJar
+            org\\.h2\\.mvstore\\.RandomAccessStore; data.storage.mvstore.chunk.DiskFileStore
             """)
     void onlyOneClassUses(String internals, String owner) {
         assertThat(usersOf(internals)).containsExactly(owner);
@@ -44,9 +44,9 @@ class LibraryInternalsTest {
     void onlyTheFileAndItsCompactionKnowChunks() {
         assertThat(usersOf("org\\.h2\\.mvstore\\.(SF)?Chunk"))
                 .containsExactly(
-                        "storage.mvstore.FileCompaction",
-                        "storage.mvstore.chunk.DiskFileStore",
-                        "storage.mvstore.chunk.SafeFileStore");
+                        "data.storage.mvstore.FileCompaction",
+                        "data.storage.mvstore.chunk.DiskFileStore",
+                        "data.storage.mvstore.chunk.SafeFileStore");
     }
 
     @Test

@@ -23,14 +23,14 @@ import org.jspecify.annotations.NullMarked;
 final class PackageRules {
 
     private static final Set<String> BELOW_SERVICES = Set.of(
-            "replica",
+            "server.replica",
             "statemachine",
-            "watch",
-            "snapshot",
-            "storage",
-            "service.auth",
-            "service.lock",
-            "service.members");
+            "server.watch",
+            "data.snapshot",
+            "data.storage",
+            "server.service.auth",
+            "server.service.lock",
+            "server.service.members");
 
     /** What a service returns after it has checked the permission, and classes with only functions on data. */
     private static final Set<String> HANDED_TO_ADAPTERS =
@@ -94,7 +94,7 @@ final class PackageRules {
     ArchRule adaptersUseOnlyServices() {
         return noClasses()
                 .that(resideInAnyPackage(
-                        table.root() + ".api.rest..", table.root() + ".api.etcd..", table.root() + ".port.."))
+                        table.root() + ".server.api.rest..", table.root() + ".server.api.etcd..", table.root() + ".server.port.."))
                 .should()
                 .dependOnClassesThat(describe("work below the services", this::worksBelowServices))
                 .allowEmptyShould(true);
@@ -115,7 +115,7 @@ final class PackageRules {
     ArchRule onlyOneClassSchedulesPeriodicWork() {
         return noClasses()
                 .that()
-                .doNotHaveFullyQualifiedName(table.root() + ".scope.PeriodicTasks")
+                .doNotHaveFullyQualifiedName(table.root() + ".platform.scope.PeriodicTasks")
                 .should()
                 .accessTargetWhere(describe(
                         "a task is repeated",
@@ -147,7 +147,7 @@ final class PackageRules {
                         table.root() + ".apply..",
                         table.root() + ".feature..",
                         table.root() + ".shell..",
-                        table.root() + ".fairness.."))
+                        table.root() + ".server.fairness.."))
                 .should(new ArchCondition<>("be pure") {
                     @Override
                     public void check(JavaClass user, ConditionEvents events) {

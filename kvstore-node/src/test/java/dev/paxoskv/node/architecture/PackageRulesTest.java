@@ -40,14 +40,14 @@ class PackageRulesTest {
     @Test
     void theTablePermitsOnlyWhatIsUsed() {
         assertThat(rules.unusedPermissions(node)).isEmpty();
-        assertThat(rulesOfBroken.unusedPermissions(broken)).contains("runtime -> service");
+        assertThat(rulesOfBroken.unusedPermissions(broken)).contains("server.runtime -> server.service");
     }
 
     @Test
     void adaptersUseOnlyServices() {
         rules.adaptersUseOnlyServices().check(node);
         assertThat(failures(rulesOfBroken.adaptersUseOnlyServices()))
-                .anyMatch(uses("api.rest.RouteThatStores", "storage.StorageThatDrives"));
+                .anyMatch(uses("server.api.rest.RouteThatStores", "data.storage.StorageThatDrives"));
     }
 
     @Test
@@ -116,12 +116,12 @@ class PackageRulesTest {
     @Test
     void forbiddenUsesAreReported() {
         assertThat(failures(rulesOfBroken.packagesUseWhatTheTablePermits()))
-                .anyMatch(uses("storage.StorageThatDrives", "replica.Driver"))
-                .anyMatch(uses("api.rest.RouteThatStores", "storage.StorageThatDrives"))
+                .anyMatch(uses("data.storage.StorageThatDrives", "server.replica.Driver"))
+                .anyMatch(uses("server.api.rest.RouteThatStores", "data.storage.StorageThatDrives"))
                 .anyMatch(failure ->
                         failure.contains("StateThatKnowsTheWire") && failure.contains("com.google.protobuf.ByteString"))
                 .anyMatch(failure -> failure.contains("unlisted.Stray") && failure.contains("does not name"))
-                .noneMatch(uses("replica.Driver", "storage.StorageThatDrives"));
+                .noneMatch(uses("server.replica.Driver", "data.storage.StorageThatDrives"));
     }
 
     private static Predicate<String> uses(String user, String used) {

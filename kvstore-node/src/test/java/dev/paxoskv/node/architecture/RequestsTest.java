@@ -18,12 +18,8 @@ class RequestsTest {
     private static final List<String> SENDERS = List.of(
             "clients/java/src/main/java",
             "src/main/java/dev/paxoskv/node/cli",
-            "src/main/java/dev/paxoskv/node/follow",
-            "src/main/java/dev/paxoskv/node/restclient",
-            "src/main/java/dev/paxoskv/node/membership",
-            "src/main/java/dev/paxoskv/node/backup",
-            "src/main/java/dev/paxoskv/node/undo",
-            "src/main/java/dev/paxoskv/node/imports",
+            "src/main/java/dev/paxoskv/node/main",
+            "src/main/java/dev/paxoskv/node/tools",
             "../kvstore-operator/src/main/java");
 
     /** A method, a route or a parameter. Callers add only the size and the cursor of a page. */

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.client.PaxosKvClient;
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.service.auth.TestIssuer;
+import dev.paxoskv.node.server.service.auth.TestIssuer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

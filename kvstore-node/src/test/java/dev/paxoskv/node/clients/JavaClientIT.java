@@ -44,7 +44,7 @@ import dev.paxoskv.client.model.QuotaInfo;
 import dev.paxoskv.client.model.RevertResult;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

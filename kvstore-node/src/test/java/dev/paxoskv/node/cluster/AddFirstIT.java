@@ -11,7 +11,7 @@ import dev.paxoskv.etcd.MemberListResponse;
 import dev.paxoskv.etcd.MemberPromoteRequest;
 import dev.paxoskv.etcd.MemberRemoveRequest;
 import dev.paxoskv.etcd.RangeRequest;
-import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.main.CommandLineRun;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -62,7 +62,7 @@ class AotCacheIT {
                 .with("PAXOSKV_JAVA_OPTS", "-XX:AOTMode=on -Xlog:class+load")) {
             int exitCode = command.start().awaitEnd(TestCluster.PATIENCE);
 
-            assertThat(command.output()).contains("dev.paxoskv.node.cli.PaxosKv source: shared objects file");
+            assertThat(command.output()).contains("dev.paxoskv.node.main.PaxosKv source: shared objects file");
             assertThat(exitCode).isZero();
         }
     }

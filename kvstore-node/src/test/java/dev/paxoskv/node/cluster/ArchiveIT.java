@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.offline.SeaweedServer;
+import dev.paxoskv.node.cli.snapshot.SeaweedServer;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

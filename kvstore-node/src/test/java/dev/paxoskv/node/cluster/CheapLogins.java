@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import dev.paxoskv.etcd.AuthGrpc;
 import dev.paxoskv.etcd.AuthUserAddRequest;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.util.Base64;

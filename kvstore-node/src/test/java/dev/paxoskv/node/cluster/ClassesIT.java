@@ -2,7 +2,7 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -3,11 +3,11 @@ package dev.paxoskv.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.service.auth.TestIssuer;
-import dev.paxoskv.node.tls.ClientTls;
-import dev.paxoskv.node.tls.RenewableKeys;
-import dev.paxoskv.node.tls.TestAuthority;
+import dev.paxoskv.node.main.CommandLineRun;
+import dev.paxoskv.node.platform.tls.ClientTls;
+import dev.paxoskv.node.platform.tls.RenewableKeys;
+import dev.paxoskv.node.platform.tls.TestAuthority;
+import dev.paxoskv.node.server.service.auth.TestIssuer;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.WatchOption;

@@ -2,7 +2,7 @@ package dev.paxoskv.node.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

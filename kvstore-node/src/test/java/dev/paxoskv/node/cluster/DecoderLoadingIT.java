@@ -2,8 +2,8 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.kubernetes.Examples;
+import dev.paxoskv.node.data.kubernetes.Examples;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 @Timeout(900)
 class DecoderLoadingIT {
-    private static final String SCHEMA = "dev.paxoskv.node.kubernetes.Schema ";
+    private static final String SCHEMA = "dev.paxoskv.node.data.kubernetes.Schema ";
 
     @Test
     @DisabledIfEnvironmentVariable(
@@ -40,7 +40,7 @@ class DecoderLoadingIT {
             }
             assertThat(classes)
                     .content()
-                    .contains("dev.paxoskv.node.service.Services ")
+                    .contains("dev.paxoskv.node.server.service.Services ")
                     .doesNotContain(SCHEMA);
 
             String body =

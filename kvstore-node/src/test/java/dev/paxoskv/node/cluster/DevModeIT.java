@@ -89,9 +89,9 @@ class DevModeIT {
     /** Writes a route that exists only in the copy. Its response shows which version of the file the node runs. */
     private void writeEdition(String edition) throws IOException {
         Files.writeString(
-                copy.resolve("kvstore-node/src/main/java/dev/paxoskv/node/api/rest/EditionResource.java"),
+                copy.resolve("kvstore-node/src/main/java/dev/paxoskv/node/server/api/rest/EditionResource.java"),
                 """
-                package dev.paxoskv.node.api.rest;
+                package dev.paxoskv.node.server.api.rest;
 
                 @jakarta.ws.rs.Path("/edition")
                 public class EditionResource {

@@ -2,8 +2,8 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.storage.mvstore.ChangedValues;
+import dev.paxoskv.node.data.storage.mvstore.ChangedValues;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.paxoskv.etcd.AlarmMember;
 import dev.paxoskv.etcd.AlarmRequest;
 import dev.paxoskv.etcd.MaintenanceGrpc;
 import dev.paxoskv.etcd.StatusRequest;
-import dev.paxoskv.node.tls.TestAuthority;
+import dev.paxoskv.node.platform.tls.TestAuthority;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.tls.ClientTls;
-import dev.paxoskv.node.tls.TestAuthority;
+import dev.paxoskv.node.main.CommandLineRun;
+import dev.paxoskv.node.platform.tls.ClientTls;
+import dev.paxoskv.node.platform.tls.TestAuthority;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpVersion;

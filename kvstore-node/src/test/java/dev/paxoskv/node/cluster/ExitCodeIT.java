@@ -2,7 +2,7 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

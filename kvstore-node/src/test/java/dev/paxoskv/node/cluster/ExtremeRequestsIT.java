@@ -33,7 +33,7 @@ import dev.paxoskv.etcd.WatchCreateRequest;
 import dev.paxoskv.etcd.WatchGrpc;
 import dev.paxoskv.etcd.WatchRequest;
 import dev.paxoskv.node.cluster.ExtremeRequests.Shape;
-import dev.paxoskv.node.network.RawHttp2;
+import dev.paxoskv.node.platform.network.RawHttp2;
 import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import io.grpc.CallOptions;

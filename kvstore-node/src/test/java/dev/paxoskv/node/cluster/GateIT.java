@@ -4,7 +4,7 @@ import static dev.paxoskv.node.cluster.PathClient.OK;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.tls.ClientTls;
+import dev.paxoskv.node.platform.tls.ClientTls;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.HostAndPort;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.paxoskv.etcd.PutRequest;
 import dev.paxoskv.etcd.RangeRequest;
 import dev.paxoskv.etcd.RangeResponse;
 import dev.paxoskv.node.cluster.Answer.Done;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

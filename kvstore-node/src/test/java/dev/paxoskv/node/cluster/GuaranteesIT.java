@@ -9,7 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.paxoskv.etcd.LeaseGrpc;
 import dev.paxoskv.etcd.LeaseKeepAliveRequest;
 import dev.paxoskv.etcd.PutRequest;
-import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.main.CommandLineRun;
 import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;

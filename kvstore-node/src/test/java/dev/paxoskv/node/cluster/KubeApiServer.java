@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.internal.wire.Wire;
-import dev.paxoskv.node.tls.ClientTls;
-import dev.paxoskv.node.tls.LocalAuthority;
-import dev.paxoskv.node.tls.LocalAuthority.Subject;
+import dev.paxoskv.node.platform.tls.ClientTls;
+import dev.paxoskv.node.platform.tls.LocalAuthority;
+import dev.paxoskv.node.platform.tls.LocalAuthority.Subject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineProcess;
-import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.main.CommandLineProcess;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

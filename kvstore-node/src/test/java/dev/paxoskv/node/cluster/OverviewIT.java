@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.protobuf.ByteString;
 import dev.paxoskv.client.internal.wire.Wire;
-import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

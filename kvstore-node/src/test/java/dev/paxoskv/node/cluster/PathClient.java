@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
-import dev.paxoskv.node.tls.ClientTls;
+import dev.paxoskv.node.platform.tls.ClientTls;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;

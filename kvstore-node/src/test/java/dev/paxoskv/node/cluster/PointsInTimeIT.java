@@ -2,8 +2,8 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.feature.FeatureLevel;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;

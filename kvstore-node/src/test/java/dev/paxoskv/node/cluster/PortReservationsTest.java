@@ -2,7 +2,7 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.storage.mvstore.ChildJvm;
+import dev.paxoskv.node.data.storage.mvstore.ChildJvm;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -3,9 +3,9 @@ package dev.paxoskv.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.offline.SeaweedServer;
+import dev.paxoskv.node.cli.snapshot.SeaweedServer;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.paxoskv.node.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.documentation;
 
-import dev.paxoskv.node.cli.CommandLines;
+import dev.paxoskv.node.main.CommandLines;
 import java.util.List;
 import java.util.regex.Pattern;
 

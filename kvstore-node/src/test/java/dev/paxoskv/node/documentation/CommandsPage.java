@@ -7,11 +7,11 @@ import static dev.paxoskv.node.documentation.HelpMarkdown.text;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.joining;
 
-import dev.paxoskv.node.cli.CommandLines;
-import dev.paxoskv.node.cli.PaxosKv;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.main.CommandLines;
+import dev.paxoskv.node.main.PaxosKv;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.paxoskv.node.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLines;
+import dev.paxoskv.node.main.CommandLines;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;

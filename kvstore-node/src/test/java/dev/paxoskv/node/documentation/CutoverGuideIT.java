@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.cluster.Commands;
 import dev.paxoskv.node.cluster.PackagedProgram;
-import dev.paxoskv.node.tls.LocalAuthority;
-import dev.paxoskv.node.tls.LocalAuthority.Subject;
+import dev.paxoskv.node.platform.tls.LocalAuthority;
+import dev.paxoskv.node.platform.tls.LocalAuthority.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

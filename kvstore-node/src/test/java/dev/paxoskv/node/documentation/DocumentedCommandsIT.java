@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.paxoskv.node.cluster.Commands;
 import dev.paxoskv.node.cluster.PackagedProgram;
-import dev.paxoskv.node.service.auth.TestIssuer;
-import dev.paxoskv.node.tls.LocalAuthority;
-import dev.paxoskv.node.tls.LocalAuthority.Subject;
+import dev.paxoskv.node.platform.tls.LocalAuthority;
+import dev.paxoskv.node.platform.tls.LocalAuthority.Subject;
+import dev.paxoskv.node.server.service.auth.TestIssuer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

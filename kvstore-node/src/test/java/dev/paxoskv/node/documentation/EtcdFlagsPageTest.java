@@ -1,6 +1,6 @@
 package dev.paxoskv.node.documentation;
 
-import dev.paxoskv.node.cli.etcd.FlagRows;
+import dev.paxoskv.node.main.etcd.FlagRows;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

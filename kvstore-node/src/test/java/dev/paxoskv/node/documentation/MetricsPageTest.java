@@ -2,13 +2,13 @@ package dev.paxoskv.node.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.fairness.Work;
 import dev.paxoskv.node.paxos.standing.Exclusion;
-import dev.paxoskv.node.replica.request.Limit;
-import dev.paxoskv.node.runtime.AllMeters;
-import dev.paxoskv.node.service.PortMemory;
-import dev.paxoskv.node.service.metrics.RequestMetrics;
-import dev.paxoskv.node.transport.TransportListener;
+import dev.paxoskv.node.server.fairness.Work;
+import dev.paxoskv.node.server.replica.request.Limit;
+import dev.paxoskv.node.server.runtime.AllMeters;
+import dev.paxoskv.node.server.service.PortMemory;
+import dev.paxoskv.node.server.service.metrics.RequestMetrics;
+import dev.paxoskv.node.server.transport.TransportListener;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.distribution.HistogramSupport;
@@ -107,8 +107,8 @@ class MetricsPageTest {
 
     private static Map<String, Set<String>> recordedOperations() throws IOException {
         Map<String, Set<String>> operations = new TreeMap<>();
-        try (Stream<Path> adapters = Files.walk(Path.of("src/main/java/dev/paxoskv/node/api"));
-                Stream<Path> port = Files.walk(Path.of("src/main/java/dev/paxoskv/node/port"))) {
+        try (Stream<Path> adapters = Files.walk(Path.of("src/main/java/dev/paxoskv/node/server/api"));
+                Stream<Path> port = Files.walk(Path.of("src/main/java/dev/paxoskv/node/server/port"))) {
             Stream<Path> files = Stream.concat(adapters, port);
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String source = Files.readString(file);

@@ -2,7 +2,7 @@ package dev.paxoskv.node.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.openapi.Document;
+import dev.paxoskv.node.server.api.rest.openapi.Document;
 import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.paxoskv.node.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.node.NodeCommand;
-import dev.paxoskv.node.config.NodeSettings;
+import dev.paxoskv.node.main.node.NodeCommand;
+import dev.paxoskv.node.server.config.NodeSettings;
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.WithDefault;

@@ -2,8 +2,8 @@ package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

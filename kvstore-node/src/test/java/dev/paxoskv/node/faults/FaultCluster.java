@@ -6,7 +6,7 @@ import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NativeExecutable;
 import dev.paxoskv.node.cluster.Program;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.Terms;
 import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.cluster.Member;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.faults.Situation.Listed;
 import dev.paxoskv.node.faults.Situation.Said;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

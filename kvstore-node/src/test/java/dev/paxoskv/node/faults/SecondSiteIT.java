@@ -2,7 +2,6 @@ package dev.paxoskv.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.clients.PeerRelay;
 import dev.paxoskv.node.cluster.Answer;
 import dev.paxoskv.node.cluster.Await;
@@ -10,6 +9,7 @@ import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.Program;
 import dev.paxoskv.node.cluster.TestCluster;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.internal.wire.Wire;
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.NodePorts;
 import dev.paxoskv.node.cluster.TestCluster;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.main.CommandLineRun;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

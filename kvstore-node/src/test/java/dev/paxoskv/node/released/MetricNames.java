@@ -1,9 +1,9 @@
 package dev.paxoskv.node.released;
 
-import dev.paxoskv.node.insight.Vitals;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.service.metrics.RequestMetrics;
+import dev.paxoskv.node.server.insight.Vitals;
+import dev.paxoskv.node.server.service.metrics.RequestMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
@@ -57,7 +57,7 @@ final class MetricNames {
 
     /** Many series exist only after their first event. Gauges get no source, and have no value. */
     private static void reportEveryEvent(MeterRegistry registry) throws ReflectiveOperationException {
-        Class<?> type = Class.forName("dev.paxoskv.node.runtime.NodeMetrics");
+        Class<?> type = Class.forName("dev.paxoskv.node.server.runtime.NodeMetrics");
         Constructor<?> constructor = type.getDeclaredConstructor(MeterRegistry.class);
         constructor.setAccessible(true);
         Object metrics = constructor.newInstance(registry);

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.released;
 
-import dev.paxoskv.node.cli.PaxosKv;
 import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.config.NodeSettings;
+import dev.paxoskv.node.main.PaxosKv;
+import dev.paxoskv.node.server.config.NodeSettings;
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import java.io.IOException;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import dev.paxoskv.node.api.LocalKeyValueService;
-import dev.paxoskv.node.api.etcd.LocalEtcd;
-import dev.paxoskv.node.cli.CommandLines;
-import dev.paxoskv.node.replica.ReplicaOptions;
-import dev.paxoskv.node.runtime.FairnessMetrics;
-import dev.paxoskv.node.service.Turns;
+import dev.paxoskv.node.main.CommandLines;
+import dev.paxoskv.node.server.api.LocalKeyValueService;
+import dev.paxoskv.node.server.api.etcd.LocalEtcd;
+import dev.paxoskv.node.server.replica.ReplicaOptions;
+import dev.paxoskv.node.server.runtime.FairnessMetrics;
+import dev.paxoskv.node.server.service.Turns;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import java.io.IOException;

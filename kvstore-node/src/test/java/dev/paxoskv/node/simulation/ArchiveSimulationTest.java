@@ -2,17 +2,17 @@ package dev.paxoskv.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.archive.ArchivedCluster;
-import dev.paxoskv.node.archive.Archiver;
-import dev.paxoskv.node.archive.Archiving;
-import dev.paxoskv.node.archive.Catalog;
-import dev.paxoskv.node.archive.Gap;
-import dev.paxoskv.node.archive.MemoryArchiveStore;
-import dev.paxoskv.node.codec.OperationCodec;
+import dev.paxoskv.node.data.codec.OperationCodec;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.simulation.clients.Operations;
+import dev.paxoskv.node.tools.backup.archive.ArchiveStore;
+import dev.paxoskv.node.tools.backup.archive.ArchivedCluster;
+import dev.paxoskv.node.tools.backup.archive.Archiver;
+import dev.paxoskv.node.tools.backup.archive.Archiving;
+import dev.paxoskv.node.tools.backup.archive.Catalog;
+import dev.paxoskv.node.tools.backup.archive.Gap;
+import dev.paxoskv.node.tools.backup.archive.MemoryArchiveStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

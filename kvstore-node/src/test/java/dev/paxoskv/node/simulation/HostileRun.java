@@ -1,7 +1,11 @@
 package dev.paxoskv.node.simulation;
 
-import dev.paxoskv.node.codec.MalformedException;
-import dev.paxoskv.node.codec.MessageCodec;
+import dev.paxoskv.node.data.codec.MalformedException;
+import dev.paxoskv.node.data.codec.MessageCodec;
+import dev.paxoskv.node.data.storage.NodeStorage;
+import dev.paxoskv.node.data.storage.StorageListener;
+import dev.paxoskv.node.data.storage.StorageOptions;
+import dev.paxoskv.node.data.storage.mvstore.SimulatedVolume;
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.Input;
 import dev.paxoskv.node.paxos.Recovered;
@@ -17,10 +21,6 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.paxos.session.SessionNode;
-import dev.paxoskv.node.storage.NodeStorage;
-import dev.paxoskv.node.storage.StorageListener;
-import dev.paxoskv.node.storage.StorageOptions;
-import dev.paxoskv.node.storage.mvstore.SimulatedVolume;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

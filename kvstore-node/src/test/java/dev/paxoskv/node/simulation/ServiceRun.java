@@ -1,7 +1,7 @@
 package dev.paxoskv.node.simulation;
 
 import dev.paxoskv.node.paxos.message.Envelope;
-import dev.paxoskv.node.replica.peers.RenewalBackup;
+import dev.paxoskv.node.server.replica.peers.RenewalBackup;
 import dev.paxoskv.node.simulation.clients.ClientPort;
 import dev.paxoskv.node.simulation.clients.Clients;
 import dev.paxoskv.node.simulation.clients.HoldingClient;

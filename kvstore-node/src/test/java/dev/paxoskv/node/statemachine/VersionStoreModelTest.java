@@ -2,6 +2,9 @@ package dev.paxoskv.node.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.data.storage.versions.BlockSizes;
+import dev.paxoskv.node.data.storage.versions.HeapStateFile;
+import dev.paxoskv.node.data.storage.versions.VersionStore;
 import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.simulation.oracles.StateInvariants;
@@ -14,9 +17,6 @@ import dev.paxoskv.node.statemachine.command.Outcome;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
-import dev.paxoskv.node.storage.versions.BlockSizes;
-import dev.paxoskv.node.storage.versions.HeapStateFile;
-import dev.paxoskv.node.storage.versions.VersionStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -51,7 +51,9 @@ class FeatureLevelTest {
     @ValueSource(ints = {0, 1})
     void risesToTheNewestLevelOfAllMembers(int ahead) {
         start(Envelope.OLDEST_VERSION + ahead, MEMBERS);
-        assertThat(levels).startsWith(Configuration.BASE_LEVEL, Envelope.OLDEST_VERSION).endsWith(older);
+        assertThat(levels)
+                .startsWith(Configuration.BASE_LEVEL, Envelope.OLDEST_VERSION)
+                .endsWith(older);
     }
 
     @Test

@@ -1,17 +1,17 @@
 package dev.paxoskv.node.cli.archive;
 
-import dev.paxoskv.node.archive.Archive;
-import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.archive.LocationException;
-import dev.paxoskv.node.archive.encryption.Age;
-import dev.paxoskv.node.archive.encryption.Encryption;
-import dev.paxoskv.node.archive.location.ArchiveLocation;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.input.PointInTime;
-import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.platform.input.PointInTime;
+import dev.paxoskv.node.platform.input.Times;
+import dev.paxoskv.node.tools.backup.archive.Archive;
+import dev.paxoskv.node.tools.backup.archive.ArchiveStore;
+import dev.paxoskv.node.tools.backup.archive.LocationException;
+import dev.paxoskv.node.tools.backup.encryption.Age;
+import dev.paxoskv.node.tools.backup.encryption.Encryption;
+import dev.paxoskv.node.tools.backup.location.ArchiveLocation;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.time.Clock;

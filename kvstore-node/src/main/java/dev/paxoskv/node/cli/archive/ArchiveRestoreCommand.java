@@ -1,15 +1,15 @@
 package dev.paxoskv.node.cli.archive;
 
-import dev.paxoskv.node.archive.Archive;
-import dev.paxoskv.node.archive.Replay;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.WorkDirectory;
-import dev.paxoskv.node.cli.offline.RestoreOptions;
+import dev.paxoskv.node.cli.recovery.RestoreOptions;
 import dev.paxoskv.node.cli.snapshot.SnapshotProgress;
-import dev.paxoskv.node.input.PointInTime;
-import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.platform.input.PointInTime;
+import dev.paxoskv.node.platform.input.Times;
+import dev.paxoskv.node.tools.backup.archive.Archive;
+import dev.paxoskv.node.tools.backup.archive.Replay;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Optional;

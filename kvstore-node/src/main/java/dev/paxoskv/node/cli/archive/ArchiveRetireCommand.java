@@ -9,7 +9,7 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
-import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.platform.input.Causes;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -1,14 +1,14 @@
 package dev.paxoskv.node.cli.archive;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.archive.Archive;
-import dev.paxoskv.node.archive.Verification;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.WorkDirectory;
-import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.platform.input.Times;
+import dev.paxoskv.node.tools.backup.archive.Archive;
+import dev.paxoskv.node.tools.backup.archive.Verification;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.archive;
 
-import dev.paxoskv.node.archive.Archive;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
-import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.platform.input.Times;
+import dev.paxoskv.node.tools.backup.archive.Archive;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,9 @@ package dev.paxoskv.node.cli.bench;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.tools.bench.BenchPlan;
+import dev.paxoskv.node.tools.bench.BenchResult;
+import dev.paxoskv.node.tools.bench.ServerProcesses;
 import java.util.Formatter;
 import java.util.Locale;
 

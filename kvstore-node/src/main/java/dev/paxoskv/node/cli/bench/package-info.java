@@ -1,4 +1,4 @@
-/** The load generator: many clients over few connections, latency percentiles, the servers' CPU and memory. */
+/** The command {@code bench}, and its report. */
 @NullMarked
 package dev.paxoskv.node.cli.bench;
 

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.client.model.Bytes;
-import dev.paxoskv.node.input.Visible;
+import dev.paxoskv.node.platform.input.Visible;
 import org.jspecify.annotations.Nullable;
 
 /**

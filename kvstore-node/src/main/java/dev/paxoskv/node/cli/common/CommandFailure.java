@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.common;
 
-import dev.paxoskv.node.archive.LocationException;
-import dev.paxoskv.node.restclient.OperationFailure;
+import dev.paxoskv.node.tools.backup.archive.LocationException;
+import dev.paxoskv.node.tools.rest.OperationFailure;
 
 /** Ends a command with an exit code and a message that says what failed and what to do. */
 public final class CommandFailure extends OperationFailure {

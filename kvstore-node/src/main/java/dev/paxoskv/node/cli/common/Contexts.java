@@ -1,11 +1,11 @@
 package dev.paxoskv.node.cli.common;
 
-import dev.paxoskv.node.archive.SnapshotOutput;
-import dev.paxoskv.node.archive.location.SnapshotLocation;
-import dev.paxoskv.node.input.Causes;
-import dev.paxoskv.node.input.InvalidTextException;
-import dev.paxoskv.node.input.TextReader;
-import dev.paxoskv.node.storage.PrivateFiles;
+import dev.paxoskv.node.data.storage.PrivateFiles;
+import dev.paxoskv.node.platform.input.Causes;
+import dev.paxoskv.node.platform.input.InvalidTextException;
+import dev.paxoskv.node.platform.input.TextReader;
+import dev.paxoskv.node.tools.backup.archive.SnapshotOutput;
+import dev.paxoskv.node.tools.backup.location.SnapshotLocation;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.StringReader;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.common;
 
 import dev.paxoskv.client.internal.input.Spelling;
-import dev.paxoskv.node.archive.encryption.KeyRing;
-import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.platform.input.Causes;
+import dev.paxoskv.node.tools.backup.encryption.KeyRing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.common;
 
-import dev.paxoskv.node.restclient.OperationFailure.Kind;
+import dev.paxoskv.node.tools.rest.OperationFailure.Kind;
 import java.util.stream.Stream;
 
 /** The exit codes of all commands. `paxoskv --help` lists them, and scripts depend on them. */

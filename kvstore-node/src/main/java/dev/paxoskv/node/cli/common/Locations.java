@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.common;
 
-import dev.paxoskv.node.archive.location.ArchiveLocation;
-import dev.paxoskv.node.archive.location.SnapshotLocation;
-import dev.paxoskv.node.archive.s3.BucketObject;
+import dev.paxoskv.node.tools.backup.location.ArchiveLocation;
+import dev.paxoskv.node.tools.backup.location.SnapshotLocation;
+import dev.paxoskv.node.tools.backup.s3.BucketObject;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Matcher;

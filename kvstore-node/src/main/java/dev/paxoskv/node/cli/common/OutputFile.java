@@ -3,8 +3,8 @@ package dev.paxoskv.node.cli.common;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.paxoskv.node.archive.location.SnapshotLocation;
-import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.platform.input.Causes;
+import dev.paxoskv.node.tools.backup.location.SnapshotLocation;
 import java.io.IOException;
 
 /** The file that an argument tells a command to write. It can be a pipe, a device, or standard output. */

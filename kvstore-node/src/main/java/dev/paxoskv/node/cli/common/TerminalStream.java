@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.paxoskv.node.input.Visible;
+import dev.paxoskv.node.platform.input.Visible;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.common;
 
-import dev.paxoskv.node.input.Causes;
-import dev.paxoskv.node.input.InvalidTextException;
-import dev.paxoskv.node.input.TextReader;
+import dev.paxoskv.node.platform.input.Causes;
+import dev.paxoskv.node.platform.input.InvalidTextException;
+import dev.paxoskv.node.platform.input.TextReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

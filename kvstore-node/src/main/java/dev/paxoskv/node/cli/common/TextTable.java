@@ -1,6 +1,6 @@
 package dev.paxoskv.node.cli.common;
 
-import dev.paxoskv.node.input.Visible;
+import dev.paxoskv.node.platform.input.Visible;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.common;
 
 import dev.paxoskv.client.internal.tls.TlsException;
-import dev.paxoskv.node.tls.ClientTls;
+import dev.paxoskv.node.platform.tls.ClientTls;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

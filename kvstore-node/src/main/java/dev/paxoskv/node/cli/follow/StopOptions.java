@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.follow;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.Quantities;
-import dev.paxoskv.node.follow.Observer;
+import dev.paxoskv.node.tools.follow.Observer;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -17,7 +17,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextTable;
-import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.platform.input.Times;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -18,7 +18,7 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TerminalStream;
 import dev.paxoskv.node.cli.usage.Quantities;
-import dev.paxoskv.node.input.Visible;
+import dev.paxoskv.node.platform.input.Visible;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -4,7 +4,7 @@ import dev.paxoskv.client.internal.wire.Rates;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.UsageWire;
 import dev.paxoskv.node.cli.common.TextTable;
-import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.platform.input.Times;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

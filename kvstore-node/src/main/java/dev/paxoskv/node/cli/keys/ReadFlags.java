@@ -7,7 +7,7 @@ import dev.paxoskv.node.cli.client.PointArguments;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.input.PointInTime;
+import dev.paxoskv.node.platform.input.PointInTime;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.keys;
 
 import dev.paxoskv.node.cli.common.Output;
-import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.platform.input.Times;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

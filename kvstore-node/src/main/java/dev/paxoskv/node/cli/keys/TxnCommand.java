@@ -17,7 +17,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextInput;
-import dev.paxoskv.node.input.JsonInput;
+import dev.paxoskv.node.platform.input.JsonInput;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.PrefixOption;
-import dev.paxoskv.node.restclient.Waiting;
+import dev.paxoskv.node.tools.rest.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
-import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.platform.input.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.cli.log;
 
-import dev.paxoskv.node.codec.MalformedException;
-import dev.paxoskv.node.codec.OperationCodec;
-import dev.paxoskv.node.codec.UnknownCommandException;
+import dev.paxoskv.node.data.codec.MalformedException;
+import dev.paxoskv.node.data.codec.OperationCodec;
+import dev.paxoskv.node.data.codec.UnknownCommandException;
 import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Stamp;

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.login;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.TextInput;
-import dev.paxoskv.node.input.PasswordText;
+import dev.paxoskv.node.platform.input.PasswordText;
 import java.util.List;
 
 /** Reads a password from a file or from standard input: one line. Spaces belong to it, line ends do not. */

@@ -6,7 +6,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.usage.Quantities;
-import dev.paxoskv.node.membership.ClusterChanges;
+import dev.paxoskv.node.tools.members.ClusterChanges;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -8,7 +8,7 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
-import dev.paxoskv.node.membership.ClusterInfo;
+import dev.paxoskv.node.tools.members.ClusterInfo;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;

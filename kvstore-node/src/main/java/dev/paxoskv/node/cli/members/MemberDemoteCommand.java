@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.members;
 
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.membership.ClusterChanges;
-import dev.paxoskv.node.membership.ClusterInfo;
+import dev.paxoskv.node.tools.members.ClusterChanges;
+import dev.paxoskv.node.tools.members.ClusterInfo;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv member demote}: makes a voter a learner. */

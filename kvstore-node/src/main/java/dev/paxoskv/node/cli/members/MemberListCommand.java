@@ -11,7 +11,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextTable;
-import dev.paxoskv.node.membership.ClusterInfo;
+import dev.paxoskv.node.tools.members.ClusterInfo;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -3,9 +3,9 @@ package dev.paxoskv.node.cli.members;
 import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.model.MemberInfo;
 import dev.paxoskv.node.cli.common.Console;
-import dev.paxoskv.node.membership.ClusterChanges;
-import dev.paxoskv.node.membership.ClusterChanges.Change;
-import dev.paxoskv.node.membership.ClusterInfo;
+import dev.paxoskv.node.tools.members.ClusterChanges;
+import dev.paxoskv.node.tools.members.ClusterChanges.Change;
+import dev.paxoskv.node.tools.members.ClusterInfo;
 import picocli.CommandLine.Command;
 
 /** {@code paxoskv member remove}: removes a member permanently. */

@@ -11,7 +11,7 @@ import dev.paxoskv.client.internal.wire.MemberWire;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.input.Causes;
+import dev.paxoskv.node.platform.input.Causes;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Objects;

@@ -5,7 +5,7 @@ import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Contexts;
 import dev.paxoskv.node.cli.usage.CommandWords;
-import dev.paxoskv.node.input.Visible;
+import dev.paxoskv.node.platform.input.Visible;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

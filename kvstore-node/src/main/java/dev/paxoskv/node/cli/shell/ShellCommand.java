@@ -7,7 +7,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.TextInput;
 import dev.paxoskv.node.cli.usage.CommandWords;
-import dev.paxoskv.node.input.TextReader;
+import dev.paxoskv.node.platform.input.TextReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Iterator;

@@ -2,8 +2,8 @@ package dev.paxoskv.node.cli.snapshot;
 
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ProgressBar;
-import dev.paxoskv.node.snapshot.SnapshotHeader;
-import dev.paxoskv.node.snapshot.SnapshotSink;
+import dev.paxoskv.node.data.snapshot.SnapshotHeader;
+import dev.paxoskv.node.data.snapshot.SnapshotSink;
 import dev.paxoskv.node.statemachine.store.Version;
 import org.jspecify.annotations.Nullable;
 

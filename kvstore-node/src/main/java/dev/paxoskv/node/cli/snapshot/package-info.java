@@ -1,4 +1,4 @@
-/** Saves snapshots of a running cluster. */
+/** Commands that save, read and restore snapshots. */
 @NullMarked
 package dev.paxoskv.node.cli.snapshot;
 

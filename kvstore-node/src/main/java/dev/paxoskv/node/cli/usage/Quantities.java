@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.usage;
 
 import dev.paxoskv.client.internal.input.Durations;
-import dev.paxoskv.node.input.Sizes;
+import dev.paxoskv.node.platform.input.Sizes;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

@@ -1,17 +1,16 @@
 package dev.paxoskv.node.cli.archive;
 
-import static dev.paxoskv.node.archive.ArchivedCluster.put;
+import static dev.paxoskv.node.tools.backup.archive.ArchivedCluster.put;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.archive.ArchivedCluster;
-import dev.paxoskv.node.archive.Archiving;
-import dev.paxoskv.node.archive.location.ArchiveLocation;
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.input.Times;
+import dev.paxoskv.node.data.storage.NodeStorage;
+import dev.paxoskv.node.data.storage.StorageEngines;
+import dev.paxoskv.node.data.storage.StorageOptions;
+import dev.paxoskv.node.main.CommandLineRun;
+import dev.paxoskv.node.main.FakeNode;
+import dev.paxoskv.node.platform.input.Times;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -19,9 +18,10 @@ import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.RequestClass;
-import dev.paxoskv.node.storage.NodeStorage;
-import dev.paxoskv.node.storage.StorageEngines;
-import dev.paxoskv.node.storage.StorageOptions;
+import dev.paxoskv.node.tools.backup.archive.ArchiveStore;
+import dev.paxoskv.node.tools.backup.archive.ArchivedCluster;
+import dev.paxoskv.node.tools.backup.archive.Archiving;
+import dev.paxoskv.node.tools.backup.location.ArchiveLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

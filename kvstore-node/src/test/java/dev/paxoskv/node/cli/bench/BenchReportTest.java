@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.tools.bench.BenchPlan;
+import dev.paxoskv.node.tools.bench.BenchResult;
+import dev.paxoskv.node.tools.bench.ServerProcesses;
+import dev.paxoskv.node.tools.bench.TargetKind;
+import dev.paxoskv.node.tools.bench.WatchTraffic;
+import dev.paxoskv.node.tools.bench.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -3,12 +3,12 @@ package dev.paxoskv.node.cli.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineProcess;
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.Contexts;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.main.CommandLineProcess;
+import dev.paxoskv.node.main.CommandLineRun;
+import dev.paxoskv.node.main.FakeNode;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.UserPassword;
-import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.login.LoginOptions;
+import dev.paxoskv.node.main.FakeNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.paxoskv.node.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

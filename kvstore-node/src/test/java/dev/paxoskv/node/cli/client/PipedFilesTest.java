@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.client.internal.tls.Pem;
-import dev.paxoskv.node.cli.Pipes;
-import dev.paxoskv.node.input.TextReader;
-import dev.paxoskv.node.tls.ClientTls;
-import dev.paxoskv.node.tls.TestCertificates;
+import dev.paxoskv.node.main.Pipes;
+import dev.paxoskv.node.platform.input.TextReader;
+import dev.paxoskv.node.platform.tls.ClientTls;
+import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

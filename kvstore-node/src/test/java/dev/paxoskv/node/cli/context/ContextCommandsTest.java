@@ -2,9 +2,9 @@ package dev.paxoskv.node.cli.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineProcess;
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.main.CommandLineProcess;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.Writer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

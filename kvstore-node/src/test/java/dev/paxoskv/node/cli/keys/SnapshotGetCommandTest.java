@@ -1,22 +1,22 @@
 package dev.paxoskv.node.cli.keys;
 
-import static dev.paxoskv.node.archive.ArchivedCluster.put;
+import static dev.paxoskv.node.tools.backup.archive.ArchivedCluster.put;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.archive.ArchiveStore;
-import dev.paxoskv.node.archive.ArchivedCluster;
-import dev.paxoskv.node.archive.Archiving;
-import dev.paxoskv.node.archive.location.ArchiveLocation;
-import dev.paxoskv.node.cli.CommandLineRun;
 import dev.paxoskv.node.cli.common.ExitCode;
-import dev.paxoskv.node.cli.offline.BucketPolicy;
-import dev.paxoskv.node.cli.offline.FakeBucket;
+import dev.paxoskv.node.cli.snapshot.BucketPolicy;
+import dev.paxoskv.node.cli.snapshot.FakeBucket;
 import dev.paxoskv.node.cluster.SmallFileSystem;
-import dev.paxoskv.node.kubernetes.Examples;
-import dev.paxoskv.node.snapshot.etcd.EtcdSnapshots;
+import dev.paxoskv.node.data.kubernetes.Examples;
+import dev.paxoskv.node.data.snapshot.etcd.EtcdSnapshots;
+import dev.paxoskv.node.main.CommandLineRun;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.tools.backup.archive.ArchiveStore;
+import dev.paxoskv.node.tools.backup.archive.ArchivedCluster;
+import dev.paxoskv.node.tools.backup.archive.Archiving;
+import dev.paxoskv.node.tools.backup.location.ArchiveLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.paxoskv.node.cli.leases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.api.rest.request.Problem;
-import dev.paxoskv.node.cli.CommandLineProcess;
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.FakeNode;
-import dev.paxoskv.node.cli.PaxosKv;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.main.CommandLineProcess;
+import dev.paxoskv.node.main.CommandLineRun;
+import dev.paxoskv.node.main.FakeNode;
+import dev.paxoskv.node.main.PaxosKv;
+import dev.paxoskv.node.server.api.rest.request.Problem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package dev.paxoskv.node.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.FakeNode;
-import dev.paxoskv.node.cli.PaxosKv;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.shell.Completer.Candidate;
+import dev.paxoskv.node.main.FakeNode;
+import dev.paxoskv.node.main.PaxosKv;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,10 +3,10 @@ package dev.paxoskv.node.cli.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.FakeNode;
-import dev.paxoskv.node.cli.PaxosKv;
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.main.FakeNode;
+import dev.paxoskv.node.main.PaxosKv;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

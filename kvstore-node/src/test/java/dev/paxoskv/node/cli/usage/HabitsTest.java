@@ -2,10 +2,10 @@ package dev.paxoskv.node.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.cli.CommandLineRun;
-import dev.paxoskv.node.cli.CommandLines;
-import dev.paxoskv.node.cli.FakeNode;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.main.CommandLineRun;
+import dev.paxoskv.node.main.CommandLines;
+import dev.paxoskv.node.main.FakeNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.simulation.clients;
 
-import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
-import dev.paxoskv.node.service.lock.Claim;
-import dev.paxoskv.node.service.lock.Queues;
+import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.server.service.lock.Claim;
+import dev.paxoskv.node.server.service.lock.Queues;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.World;
 import dev.paxoskv.node.simulation.oracles.LeaseOracle;

@@ -1,16 +1,16 @@
 package dev.paxoskv.node.simulation.clients;
 
+import dev.paxoskv.node.server.watch.Item;
+import dev.paxoskv.node.server.watch.KeyChange;
+import dev.paxoskv.node.server.watch.ProgressRequest;
+import dev.paxoskv.node.server.watch.WatchOutbox;
+import dev.paxoskv.node.server.watch.WatchRequest;
+import dev.paxoskv.node.server.watch.Watcher;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.Violation;
 import dev.paxoskv.node.simulation.World;
 import dev.paxoskv.node.simulation.oracles.ReferenceStore;
 import dev.paxoskv.node.statemachine.store.Keys;
-import dev.paxoskv.node.watch.Item;
-import dev.paxoskv.node.watch.KeyChange;
-import dev.paxoskv.node.watch.ProgressRequest;
-import dev.paxoskv.node.watch.WatchOutbox;
-import dev.paxoskv.node.watch.WatchRequest;
-import dev.paxoskv.node.watch.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

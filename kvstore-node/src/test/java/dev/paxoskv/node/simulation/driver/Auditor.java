@@ -3,8 +3,8 @@ package dev.paxoskv.node.simulation.driver;
 import static dev.paxoskv.node.simulation.Violation.require;
 
 import dev.paxoskv.node.paxos.model.Configuration;
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.Violation;
 import dev.paxoskv.node.simulation.clients.Operations;

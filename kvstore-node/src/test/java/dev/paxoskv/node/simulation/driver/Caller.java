@@ -1,7 +1,7 @@
 package dev.paxoskv.node.simulation.driver;
 
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.request.RequestException;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.driver.Scheduler.ProcessThreads;
 import dev.paxoskv.node.statemachine.ReadView;

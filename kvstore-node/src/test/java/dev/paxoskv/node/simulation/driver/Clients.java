@@ -1,8 +1,8 @@
 package dev.paxoskv.node.simulation.driver;
 
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
-import dev.paxoskv.node.replica.request.RequestException;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.server.replica.request.RequestException;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.clients.Call;
 import dev.paxoskv.node.simulation.clients.History;

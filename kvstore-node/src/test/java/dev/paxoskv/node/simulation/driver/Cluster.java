@@ -2,7 +2,7 @@ package dev.paxoskv.node.simulation.driver;
 
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.Replica;
+import dev.paxoskv.node.server.replica.Replica;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.Violation;
 import java.util.ArrayList;

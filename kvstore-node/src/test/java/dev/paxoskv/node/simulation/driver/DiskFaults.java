@@ -1,9 +1,9 @@
 package dev.paxoskv.node.simulation.driver;
 
+import dev.paxoskv.node.data.storage.mvstore.SimulatedVolume;
+import dev.paxoskv.node.data.storage.mvstore.SimulatedVolume.Request;
+import dev.paxoskv.node.data.storage.mvstore.StoreFile;
 import dev.paxoskv.node.simulation.SeededRandom;
-import dev.paxoskv.node.storage.mvstore.SimulatedVolume;
-import dev.paxoskv.node.storage.mvstore.SimulatedVolume.Request;
-import dev.paxoskv.node.storage.mvstore.StoreFile;
 import java.io.IOException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

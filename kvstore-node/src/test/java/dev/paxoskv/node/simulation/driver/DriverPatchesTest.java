@@ -2,7 +2,7 @@ package dev.paxoskv.node.simulation.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.replica.core.CoreLoop;
+import dev.paxoskv.node.server.replica.core.CoreLoop;
 import dev.paxoskv.node.simulation.mutation.PatchedCore;
 import java.util.List;
 import java.util.stream.Stream;

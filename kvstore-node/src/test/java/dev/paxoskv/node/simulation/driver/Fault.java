@@ -1,7 +1,7 @@
 package dev.paxoskv.node.simulation.driver;
 
+import dev.paxoskv.node.data.storage.mvstore.SimulatedVolume.Request;
 import dev.paxoskv.node.simulation.SeededRandom;
-import dev.paxoskv.node.storage.mvstore.SimulatedVolume.Request;
 
 /** The faults of a host, and how each one ends. */
 enum Fault {

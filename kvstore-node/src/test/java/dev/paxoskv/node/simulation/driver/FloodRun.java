@@ -3,11 +3,11 @@ package dev.paxoskv.node.simulation.driver;
 import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
 
 import dev.paxoskv.node.paxos.Tuning;
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.ReplicaOptions;
-import dev.paxoskv.node.replica.space.SpaceLimits;
-import dev.paxoskv.node.service.RequestContext;
-import dev.paxoskv.node.service.Turns;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.ReplicaOptions;
+import dev.paxoskv.node.server.replica.space.SpaceLimits;
+import dev.paxoskv.node.server.service.RequestContext;
+import dev.paxoskv.node.server.service.Turns;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;

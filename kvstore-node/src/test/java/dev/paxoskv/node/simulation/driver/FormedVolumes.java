@@ -1,13 +1,13 @@
 package dev.paxoskv.node.simulation.driver;
 
+import dev.paxoskv.node.data.storage.NodeStorage;
+import dev.paxoskv.node.data.storage.StorageListener;
+import dev.paxoskv.node.data.storage.StorageOptions;
+import dev.paxoskv.node.data.storage.mvstore.SimulatedVolume;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.storage.NodeStorage;
-import dev.paxoskv.node.storage.StorageListener;
-import dev.paxoskv.node.storage.StorageOptions;
-import dev.paxoskv.node.storage.mvstore.SimulatedVolume;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

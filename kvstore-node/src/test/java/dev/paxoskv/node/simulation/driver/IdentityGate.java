@@ -2,14 +2,14 @@ package dev.paxoskv.node.simulation.driver;
 
 import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
 
+import dev.paxoskv.node.data.storage.mvstore.SimulatedVolume;
 import dev.paxoskv.node.paxos.formation.JournalHistory;
 import dev.paxoskv.node.paxos.formation.JournalMark;
 import dev.paxoskv.node.paxos.formation.MemberLocations;
 import dev.paxoskv.node.paxos.formation.MemberLocations.Claim;
 import dev.paxoskv.node.paxos.formation.MemberLocations.Origin;
-import dev.paxoskv.node.replica.Replica;
+import dev.paxoskv.node.server.replica.Replica;
 import dev.paxoskv.node.simulation.SeededRandom;
-import dev.paxoskv.node.storage.mvstore.SimulatedVolume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

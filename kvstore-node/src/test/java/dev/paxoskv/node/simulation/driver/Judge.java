@@ -2,8 +2,8 @@ package dev.paxoskv.node.simulation.driver;
 
 import static dev.paxoskv.node.simulation.Violation.require;
 
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.simulation.clients.Call;
 import dev.paxoskv.node.simulation.clients.Operations;
 import dev.paxoskv.node.simulation.clients.Operations.ClientWrite;

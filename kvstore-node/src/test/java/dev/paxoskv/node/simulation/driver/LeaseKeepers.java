@@ -1,9 +1,9 @@
 package dev.paxoskv.node.simulation.driver;
 
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.lease.LeaseKeeper;
-import dev.paxoskv.node.replica.lease.Timer;
-import dev.paxoskv.node.replica.peers.RenewalBackup;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.lease.LeaseKeeper;
+import dev.paxoskv.node.server.replica.lease.Timer;
+import dev.paxoskv.node.server.replica.peers.RenewalBackup;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;

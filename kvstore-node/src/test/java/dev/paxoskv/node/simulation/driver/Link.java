@@ -1,11 +1,11 @@
 package dev.paxoskv.node.simulation.driver;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.paxoskv.node.codec.MessageCodec;
+import dev.paxoskv.node.data.codec.MessageCodec;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
+import dev.paxoskv.node.server.transport.LinkQueue;
 import dev.paxoskv.node.simulation.SeededRandom;
-import dev.paxoskv.node.transport.LinkQueue;
 import dev.paxoskv.peer.v1.PeerMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.paxoskv.node.simulation.driver;
 
 import dev.paxoskv.node.paxos.Tuning;
-import dev.paxoskv.node.replica.ReplicaOptions;
-import dev.paxoskv.node.replica.space.SpaceLimits;
+import dev.paxoskv.node.server.replica.ReplicaOptions;
+import dev.paxoskv.node.server.replica.space.SpaceLimits;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.statemachine.command.Limits;
 import java.time.Duration;

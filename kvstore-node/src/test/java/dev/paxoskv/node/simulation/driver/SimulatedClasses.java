@@ -1,6 +1,6 @@
 package dev.paxoskv.node.simulation.driver;
 
-import dev.paxoskv.node.replica.Replica;
+import dev.paxoskv.node.server.replica.Replica;
 import dev.paxoskv.node.simulation.mutation.Patch;
 import dev.paxoskv.node.simulation.mutation.PatchedCore;
 import java.util.List;

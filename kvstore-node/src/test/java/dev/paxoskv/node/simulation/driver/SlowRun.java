@@ -5,11 +5,11 @@ import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
 
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.MemberId;
-import dev.paxoskv.node.replica.NodeStatus;
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.ReplicaOptions;
-import dev.paxoskv.node.replica.ReplicatedStore.Consistency;
-import dev.paxoskv.node.replica.space.SpaceLimits;
+import dev.paxoskv.node.server.replica.NodeStatus;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.ReplicaOptions;
+import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.server.replica.space.SpaceLimits;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.Violation;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.paxoskv.node.simulation.driver;
 
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.peers.SnapshotPull;
-import dev.paxoskv.node.replica.peers.SnapshotPullException;
-import dev.paxoskv.node.snapshot.Frame;
-import dev.paxoskv.node.snapshot.FramePosition;
-import dev.paxoskv.node.snapshot.FrameSource;
+import dev.paxoskv.node.data.snapshot.Frame;
+import dev.paxoskv.node.data.snapshot.FramePosition;
+import dev.paxoskv.node.data.snapshot.FrameSource;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.peers.SnapshotPull;
+import dev.paxoskv.node.server.replica.peers.SnapshotPullException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;

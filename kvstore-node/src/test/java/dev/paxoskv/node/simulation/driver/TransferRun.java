@@ -4,10 +4,10 @@ import static dev.paxoskv.node.simulation.driver.Timeline.SECOND;
 
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.Tuning;
-import dev.paxoskv.node.replica.DetailCode;
-import dev.paxoskv.node.replica.Replica;
-import dev.paxoskv.node.replica.ReplicaOptions;
-import dev.paxoskv.node.replica.space.SpaceLimits;
+import dev.paxoskv.node.server.replica.DetailCode;
+import dev.paxoskv.node.server.replica.Replica;
+import dev.paxoskv.node.server.replica.ReplicaOptions;
+import dev.paxoskv.node.server.replica.space.SpaceLimits;
 import dev.paxoskv.node.simulation.SeededRandom;
 import dev.paxoskv.node.simulation.Violation;
 import dev.paxoskv.node.statemachine.command.Limits;

@@ -2,7 +2,7 @@ package dev.paxoskv.node.simulation.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.paxoskv.node.replica.Replica;
+import dev.paxoskv.node.server.replica.Replica;
 import dev.paxoskv.node.simulation.ServiceSeed;
 import dev.paxoskv.node.simulation.mutation.MembershipDefects.Defect;
 import java.util.List;

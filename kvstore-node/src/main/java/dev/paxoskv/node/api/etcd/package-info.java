@@ -1,5 +1,0 @@
-/** The gRPC API for clients: the services of etcd v3. */
-@NullMarked
-package dev.paxoskv.node.api.etcd;
-
-import org.jspecify.annotations.NullMarked;

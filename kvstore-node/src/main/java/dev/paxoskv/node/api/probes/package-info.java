@@ -1,5 +1,0 @@
-/** The answers to health probes, which both ports serve. */
-@NullMarked
-package dev.paxoskv.node.api.probes;
-
-import org.jspecify.annotations.NullMarked;

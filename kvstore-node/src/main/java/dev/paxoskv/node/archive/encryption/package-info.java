@@ -1,5 +1,0 @@
-/** Encrypts snapshots and archives in the <a href="https://age-encryption.org/v1">age format</a>, with the library Jagged. */
-@NullMarked
-package dev.paxoskv.node.archive.encryption;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The locations where commands read and write snapshots: files, pipes, and objects in S3 buckets. */
-@NullMarked
-package dev.paxoskv.node.archive.location;
-
-import org.jspecify.annotations.NullMarked;

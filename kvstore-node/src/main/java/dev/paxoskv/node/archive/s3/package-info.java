@@ -1,5 +1,0 @@
-/** Reads and writes snapshots and archives in S3 buckets, with the AWS SDK. */
-@NullMarked
-package dev.paxoskv.node.archive.s3;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A tool for the script that creates the AOT caches. */
-@NullMarked
-package dev.paxoskv.node.cli.aot;
-
-import org.jspecify.annotations.NullMarked;

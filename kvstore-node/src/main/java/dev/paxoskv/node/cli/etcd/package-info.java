@@ -1,5 +1,0 @@
-/** {@code paxoskv etcd}: translates the flags, variables and file of etcd to the settings of a node. */
-@NullMarked
-package dev.paxoskv.node.cli.etcd;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The commands that show and undo the changes of a prefix. */
-@NullMarked
-package dev.paxoskv.node.cli.revert;
-
-import org.jspecify.annotations.NullMarked;

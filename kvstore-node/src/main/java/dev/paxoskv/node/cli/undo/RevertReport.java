@@ -1,0 +1,95 @@
+package dev.paxoskv.node.cli.undo;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.cli.client.AuthorColumn;
+import dev.paxoskv.node.cli.client.OneLine;
+import dev.paxoskv.node.cli.client.OutputJson;
+import dev.paxoskv.node.cli.common.Console;
+import dev.paxoskv.node.cli.common.Output;
+import dev.paxoskv.node.platform.input.Visible;
+import dev.paxoskv.node.undo.Batches;
+import dev.paxoskv.node.undo.Difference.Action;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints the plan and the result of {@code revert}. A plan can have millions of keys, so JSON and YAML have one document for
+ * each line of the text, with its {@code type}.
+ */
+record RevertReport(Console console, Output output, boolean isDryRun) {
+    /** The lines of a list that are shown before the question. */
+    static final int SHOWN_LINES = 20;
+
+    boolean isData() {
+        return !output.isText() && !output.isRaw();
+    }
+
+    /** Whether lists are complete. */
+    boolean showsAll() {
+        return isDryRun || isData();
+    }
+
+    /** @param author null if it is not shown */
+    void key(Action action, byte[] key, @Nullable String author) {
+        ObjectNode json = document("key").put("action", action.text());
+        OutputJson.putBytes(json, "key", key);
+        if (author != null && !author.equals(AuthorColumn.UNKNOWN)) {
+            json.put("author", author);
+        }
+        print(action.text() + "\t" + OneLine.of(key) + (author == null ? "" : "\t" + author), json);
+    }
+
+    /** Ends a list of this length. */
+    void omitted(long lines) {
+        if (!showsAll() && lines > SHOWN_LINES) {
+            console.out().println("... and " + (lines - SHOWN_LINES) + " more; --dry-run shows all");
+        }
+    }
+
+    void notes(String type, String label, List<String> notes) {
+        notes.stream()
+                .limit(showsAll() ? notes.size() : SHOWN_LINES)
+                .forEach(note ->
+                        print(label + ": " + Visible.line(note), document(type).put("message", note)));
+        omitted(notes.size());
+    }
+
+    /** Ends the plan. */
+    void summary(String text, long revision, Map<String, Long> counts) {
+        ObjectNode json = document("plan").put("revision", Long.toString(revision));
+        counts.forEach(json::put);
+        print(text, json);
+        console.out().flush();
+    }
+
+    void left(byte[] key, Batches.Reason reason) {
+        String why = switch (reason) {
+            case CHANGED -> "changed after the plan";
+            case TOO_LARGE -> "too large for a conditional write";
+        };
+        ObjectNode json = document("left");
+        OutputJson.putBytes(json, "key", key);
+        print(
+                "left\t" + OneLine.of(key) + "\t" + why,
+                json.put("reason", reason.name().toLowerCase(Locale.ROOT)));
+    }
+
+    void result(long reverted, long left) {
+        print(
+                "reverted " + reverted + " keys" + (left == 0 ? "" : ", left " + left + " alone"),
+                document("result").put("reverted", reverted).put("left", left));
+    }
+
+    static ObjectNode document(String type) {
+        return OutputJson.object().put("type", type);
+    }
+
+    void print(String line, ObjectNode json) {
+        output.print(console, line, line, () -> json);
+        if (isDryRun) {
+            console.requireOutput();
+        }
+    }
+}

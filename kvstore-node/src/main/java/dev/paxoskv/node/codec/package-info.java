@@ -1,5 +1,0 @@
-/** Converts between protobuf and the model: messages of the peers, and commands of the state machine. */
-@NullMarked
-package dev.paxoskv.node.codec;
-
-import org.jspecify.annotations.NullMarked;

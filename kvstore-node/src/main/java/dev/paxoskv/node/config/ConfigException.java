@@ -1,9 +1,0 @@
-package dev.paxoskv.node.config;
-
-/** An invalid configuration. The message says what is wrong, where, and what to do. */
-public final class ConfigException extends RuntimeException {
-    /** Creates the exception with a message for users. */
-    public ConfigException(String message) {
-        super(message, null, false, false);
-    }
-}

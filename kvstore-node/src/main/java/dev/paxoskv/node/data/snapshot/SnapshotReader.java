@@ -1,0 +1,167 @@
+package dev.paxoskv.node.data.snapshot;
+
+import dev.paxoskv.node.statemachine.store.Keys;
+import dev.paxoskv.node.statemachine.store.Version;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a snapshot frame by frame and verifies it. Checks the checksum, the capture and the position of each frame, and
+ * the order of the entries. At the end, checks that nothing is missing. Keeps no data, so an interrupted transfer can
+ * continue at {@link #position()} with the same reader.
+ *
+ * <p>Used by one thread. A rejected frame does not change the reader, so the frame can be requested again.
+ */
+public final class SnapshotReader {
+    private final SnapshotSink sink;
+    private FramePosition position = FramePosition.START;
+    private @Nullable SnapshotHeader header;
+    private byte @Nullable [] lastKey;
+    private long lastRevision;
+    private int lastSubRevision = -1;
+    private long live;
+    private long entries;
+    private long sessionBytes;
+
+    /**
+     * Creates a reader at the start of a snapshot.
+     *
+     * @param sink receives the content
+     */
+    public SnapshotReader(SnapshotSink sink) {
+        this.sink = sink;
+    }
+
+    /** The position of the next frame. */
+    public FramePosition position() {
+        return position;
+    }
+
+    /** Whether the last frame was read, so that the snapshot is complete and correct. */
+    public boolean isComplete() {
+        return position.isEnd();
+    }
+
+    /**
+     * The header of the snapshot.
+     *
+     * @throws IllegalStateException before the first frame was read
+     */
+    public SnapshotHeader header() {
+        if (header == null) {
+            throw new IllegalStateException("the header has not been read yet");
+        }
+        return header;
+    }
+
+    /** The number of versions read so far. */
+    public long entries() {
+        return entries;
+    }
+
+    /**
+     * Reads the frame at {@link #position()}.
+     *
+     * @param frame the whole frame
+     * @throws SnapshotException if it is damaged or a different one. The sink received nothing of it then, unless the
+     *     checksum was correct and the content was not
+     */
+    public void accept(byte[] frame) {
+        accept(ByteBuffer.wrap(frame));
+    }
+
+    /** The same for the remaining bytes of a buffer. The sink gets copies, so the caller may reuse the buffer. */
+    public void accept(ByteBuffer frame) {
+        long capture = header == null ? 0 : header.capture();
+        FrameInput in = new FrameInput(
+                FrameCodec.unwrap(capture, position.index(), position.section(), frame), position.index());
+        position = switch (position.section()) {
+            case HEADER -> begin(in);
+            case LIVE, HISTORY, CHANGES -> entries(in);
+            case SESSIONS -> sessions(in);
+            case TRAILER -> end(in);
+            case END -> throw new SnapshotException("a frame after the last one");
+        };
+    }
+
+    private FramePosition begin(FrameInput in) {
+        SnapshotHeader read = HeaderCodec.read(in);
+        sink.begin(read);
+        header = read;
+        return position.thenNextSection(header().format());
+    }
+
+    private FramePosition entries(FrameInput in) {
+        FramePosition next = next(in);
+        boolean isLive = position.section() == Section.LIVE;
+        for (int left = in.getInt(); left > 0; left--) {
+            byte[] key = in.getBytes();
+            Version version = in.getVersion();
+            requireOrder(key, version);
+            live += isLive ? 1 : 0;
+            entries++;
+            sink.version(key, version);
+        }
+        in.requireEnd();
+        if (next.section() != position.section()) {
+            lastKey = null;
+        }
+        return next;
+    }
+
+    private void requireOrder(byte[] key, Version version) {
+        long revision = version.modRevision();
+        boolean inOrder = position.section() == Section.CHANGES
+                ? followsInRevisionOrder(version)
+                : followsInKeyOrder(key, revision);
+        if (!inOrder || revision > header().revision()) {
+            throw FrameCodec.damaged(position.index(), "entries out of order");
+        }
+        lastKey = key;
+        lastRevision = revision;
+        lastSubRevision = version.subRevision();
+    }
+
+    private boolean followsInRevisionOrder(Version version) {
+        long revision = version.modRevision();
+        return revision > lastRevision || (revision == lastRevision && version.subRevision() > lastSubRevision);
+    }
+
+    private boolean followsInKeyOrder(byte[] key, long revision) {
+        int order = lastKey == null ? -1 : Keys.compare(lastKey, key);
+        return order < 0 || (order == 0 && position.section() == Section.HISTORY && revision < lastRevision);
+    }
+
+    private FramePosition sessions(FrameInput in) {
+        FramePosition next = next(in);
+        byte[] part = in.getBytes(in.getInt());
+        in.requireEnd();
+        sessionBytes += part.length;
+        sink.sessions(part);
+        sink.authors(next.key());
+        return next;
+    }
+
+    private FramePosition end(FrameInput in) {
+        long keys = header().format() == SnapshotFormat.BY_KEY ? live : header().liveEntries();
+        boolean all = in.getLong() == position.index()
+                && in.getLong() == keys
+                && in.getLong() == entries - keys
+                && in.getLong() == sessionBytes;
+        if (!all || in.remaining() != 0) {
+            throw FrameCodec.damaged(position.index(), "counts that differ from the content before it");
+        }
+        return position.thenNextSection(header().format());
+    }
+
+    private FramePosition next(FrameInput in) {
+        FramePosition next = FramePosition.decode(in.getBytes());
+        boolean follows = next.index() == position.index() + 1
+                && (next.section() == position.section()
+                        || next.section() == header().format().after(position.section()));
+        if (!follows) {
+            throw FrameCodec.damaged(position.index(), "an invalid next section");
+        }
+        return next;
+    }
+}

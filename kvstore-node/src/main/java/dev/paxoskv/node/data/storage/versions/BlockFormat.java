@@ -1,0 +1,233 @@
+package dev.paxoskv.node.data.storage.versions;
+
+import dev.paxoskv.node.data.storage.LongChecksums;
+import dev.paxoskv.node.data.storage.versions.index.StoredVersion;
+import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The binary form of a block: versions in ascending order of their changes.
+ *
+ * <pre>
+ *   int   CRC-32C of all that follows
+ *   int   number of versions
+ *   long  first change
+ *   for each version: int change - first change, int offset of the version
+ *   for each version: key length, key, revision, sub-revision, create revision, version, lease, value
+ * </pre>
+ *
+ * Numbers inside versions take one to ten bytes (LEB128). The value reaches to the next version or to the end.
+ */
+public final class BlockFormat {
+    private static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES;
+    private static final int TABLE_ENTRY_BYTES = 2 * Integer.BYTES;
+
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+    private BlockFormat() {}
+
+    /** Whether a block that starts with these versions may contain a later change: the distance has a limit. */
+    static boolean fits(List<StoredVersion> versions, long change) {
+        return versions.isEmpty() || change - versions.getFirst().change() <= Integer.MAX_VALUE;
+    }
+
+    /** Encodes versions, which must be in ascending order of their changes and {@linkplain #fits fit} into a block. */
+    static byte[] encode(List<StoredVersion> versions) {
+        int size = HEADER_BYTES;
+        for (StoredVersion each : versions) {
+            size = Math.addExact(size, TABLE_ENTRY_BYTES + encodedSize(each));
+        }
+        byte[] bytes = new byte[size];
+        ByteBuffer out = ByteBuffer.wrap(bytes);
+        long first = versions.getFirst().change();
+        out.putInt(Integer.BYTES, versions.size()).putLong(2 * Integer.BYTES, first);
+        int table = HEADER_BYTES;
+        out.position(HEADER_BYTES + versions.size() * TABLE_ENTRY_BYTES);
+        for (StoredVersion each : versions) {
+            out.putInt(table, Math.toIntExact(each.change() - first));
+            out.putInt(table + Integer.BYTES, out.position());
+            table += TABLE_ENTRY_BYTES;
+            put(out, each);
+        }
+        out.putInt(0, checksum(bytes));
+        return bytes;
+    }
+
+    /** Returns all versions of a block. */
+    static List<StoredVersion> decode(byte[] block) {
+        int count = count(block);
+        List<StoredVersion> versions = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            versions.add(stored(block, i));
+        }
+        return versions;
+    }
+
+    /** Returns the number of bytes that {@link #put} writes. */
+    private static int encodedSize(StoredVersion stored) {
+        Version version = stored.version();
+        return numberSize(stored.key().length)
+                + stored.key().length
+                + numberSize(version.modRevision())
+                + numberSize(version.subRevision())
+                + numberSize(version.createRevision())
+                + numberSize(version.version())
+                + numberSize(version.lease())
+                + version.value().length;
+    }
+
+    private static void put(ByteBuffer out, StoredVersion stored) {
+        Version version = stored.version();
+        putNumber(out, stored.key().length);
+        out.put(stored.key());
+        putNumber(out, version.modRevision());
+        putNumber(out, version.subRevision());
+        putNumber(out, version.createRevision());
+        putNumber(out, version.version());
+        putNumber(out, version.lease());
+        out.put(version.value());
+    }
+
+    private static void putNumber(ByteBuffer out, long number) {
+        long left = number;
+        while ((left & ~0x7fL) != 0) {
+            out.put((byte) (left | 0x80));
+            left >>>= 7;
+        }
+        out.put((byte) left);
+    }
+
+    /** Returns the number of bytes that {@link #putNumber} writes: one for each 7 bits, and at least one. */
+    private static int numberSize(long number) {
+        return (Long.SIZE - Long.numberOfLeadingZeros(number | 1) + 6) / 7;
+    }
+
+    private static int checksum(byte[] bytes) {
+        CRC32C crc = new CRC32C();
+        LongChecksums.update(crc, bytes, Integer.BYTES, bytes.length - Integer.BYTES);
+        return (int) crc.getValue();
+    }
+
+    /** Returns whether a block is intact. */
+    public static boolean isIntact(byte[] block) {
+        return block.length >= HEADER_BYTES && intAt(block, 0) == checksum(block);
+    }
+
+    /** Returns whether a block is intact and is the expected one. It skips the checksum if that is already verified. */
+    static boolean isIntact(byte[] block, long firstChange, boolean verified) {
+        return block.length >= HEADER_BYTES && firstChange(block) == firstChange && (verified || isIntact(block));
+    }
+
+    static int count(byte[] block) {
+        return intAt(block, Integer.BYTES);
+    }
+
+    private static long firstChange(byte[] block) {
+        return (long) LONGS.get(block, 2 * Integer.BYTES);
+    }
+
+    /** Returns the change number of a version. */
+    static long change(byte[] block, int index) {
+        return firstChange(block) + intAt(block, HEADER_BYTES + index * TABLE_ENTRY_BYTES);
+    }
+
+    /** Returns the index of the first version that is not before a change, or the number of versions. */
+    static int indexFrom(byte[] block, long change) {
+        int from = 0;
+        int to = count(block);
+        while (from < to) {
+            int middle = (from + to) >>> 1;
+            if (change(block, middle) < change) {
+                from = middle + 1;
+            } else {
+                to = middle;
+            }
+        }
+        return from;
+    }
+
+    static StoredVersion stored(byte[] block, int index) {
+        VersionReader in = at(block, index);
+        return new StoredVersion(change(block, index), in.key(), in.version());
+    }
+
+    static byte[] key(byte[] block, int index) {
+        return at(block, index).key();
+    }
+
+    static Version version(byte[] block, int index) {
+        return at(block, index).afterKey().version();
+    }
+
+    /**
+     * Returns the version that a change wrote, or null if it is not in the block. Moves the buffer. With any content, it ends and
+     * allocates no more than the buffer's size.
+     */
+    static @Nullable Version versionOf(ByteBuffer block, long change) {
+        VersionReader found = find(block, change);
+        return found == null ? null : found.version();
+    }
+
+    /** The same for only the value, without a copy. */
+    static @Nullable ByteBuffer valueOf(ByteBuffer block, long change) {
+        VersionReader found = find(block, change);
+        return found == null
+                ? null
+                : block.position(block.limit() - found.info().valueBytes());
+    }
+
+    /** Returns a reader after the key of a version, and limits the buffer to that version. */
+    @SuppressWarnings("ByteBufferBackingArray") // with its offset
+    private static @Nullable VersionReader find(ByteBuffer block, long change) {
+        int count = block.getInt(Integer.BYTES);
+        long distance = change - block.getLong(2 * Integer.BYTES);
+        int from = 0;
+        int to = Math.clamp(distance + 1, 0, count);
+        for (int index = to - 1; from < to; index = (from + to) >>> 1) { // without gaps, the first try finds it
+            int entry = HEADER_BYTES + index * TABLE_ENTRY_BYTES;
+            if (block.getInt(entry) < distance) {
+                from = index + 1;
+            } else if (block.getInt(entry) > distance) {
+                to = index;
+            } else {
+                int end = index + 1 < count ? block.getInt(entry + TABLE_ENTRY_BYTES + Integer.BYTES) : block.limit();
+                block.position(block.getInt(entry + Integer.BYTES)).limit(end);
+                int start = block.arrayOffset();
+                return new VersionReader(block.array(), start + block.position(), start + end).afterKey();
+            }
+        }
+        return null;
+    }
+
+    static VersionInfo info(byte[] block, int index) {
+        return at(block, index).afterKey().info();
+    }
+
+    static int subRevision(byte[] block, int index) {
+        return at(block, index).afterKey().subRevision();
+    }
+
+    /** Returns a value as a slice of the block. */
+    static ByteBuffer value(byte[] block, int index) {
+        return at(block, index).afterKey().value();
+    }
+
+    private static VersionReader at(byte[] block, int index) {
+        int offset = HEADER_BYTES + index * TABLE_ENTRY_BYTES + Integer.BYTES;
+        int end = index + 1 < count(block) ? intAt(block, offset + TABLE_ENTRY_BYTES) : block.length;
+        return new VersionReader(block, intAt(block, offset), end);
+    }
+
+    static int intAt(byte[] bytes, int at) {
+        return (int) INTS.get(bytes, at);
+    }
+}

@@ -1,5 +1,0 @@
-/** Keeps a cluster equal to a running etcd, compares the two, and moves the writes. It runs in a client process. */
-@NullMarked
-package dev.paxoskv.node.follow;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Knows which optional features of the operating system this process lacks. */
-@NullMarked
-package dev.paxoskv.node.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decodes and shows the objects that a Kubernetes API server stores. */
-@NullMarked
-package dev.paxoskv.node.kubernetes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package dev.paxoskv.node.kubernetes.undo;
-
-/** A state that cannot be restored safely. The message says why, and what to do. */
-public final class Refusal extends RuntimeException {
-    public Refusal(String message) {
-        super(message, null, false, false);
-    }
-}

@@ -1,5 +1,0 @@
-/** Changes the members of a cluster over REST, each change at most once, and plans a switchover between sites. */
-@NullMarked
-package dev.paxoskv.node.membership;
-
-import org.jspecify.annotations.NullMarked;

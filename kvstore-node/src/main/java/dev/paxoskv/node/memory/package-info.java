@@ -1,5 +1,0 @@
-/** Divides the memory of a node among its parts. */
-@NullMarked
-package dev.paxoskv.node.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Netty's sockets and channels below the gRPC and HTTP servers. */
-@NullMarked
-package dev.paxoskv.node.network;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Serves etcd's services on the HTTP port, through Quarkus gRPC. */
-@NullMarked
-package dev.paxoskv.node.port.bridge;
-
-import org.jspecify.annotations.NullMarked;

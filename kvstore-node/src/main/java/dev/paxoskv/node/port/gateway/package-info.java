@@ -1,5 +1,0 @@
-/** HTTP/1.1 on the gRPC port, as in etcd: the JSON gateway, probes and metrics. */
-@NullMarked
-package dev.paxoskv.node.port.gateway;
-
-import org.jspecify.annotations.NullMarked;

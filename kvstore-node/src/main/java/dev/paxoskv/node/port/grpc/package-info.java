@@ -1,5 +1,0 @@
-/** Limits and counts the connections, calls and watchers of gRPC clients. */
-@NullMarked
-package dev.paxoskv.node.port.grpc;
-
-import org.jspecify.annotations.NullMarked;

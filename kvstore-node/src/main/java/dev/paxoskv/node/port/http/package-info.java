@@ -1,5 +1,0 @@
-/** The guards of the HTTP port, and the life of its connections. */
-@NullMarked
-package dev.paxoskv.node.port.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The sockets for clients. They take each request through the gate, and then pass it to an adapter of the API. */
-@NullMarked
-package dev.paxoskv.node.port;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Chooses the forward proxy for requests to services outside of the cluster: buckets, their logins, and identity providers. */
-@NullMarked
-package dev.paxoskv.node.proxy;
-
-import org.jspecify.annotations.NullMarked;

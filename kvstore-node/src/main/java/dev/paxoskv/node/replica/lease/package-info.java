@@ -1,5 +1,0 @@
-/** Leases: renewals of this node's clients, and the time that lets leases expire. */
-@NullMarked
-package dev.paxoskv.node.replica.lease;
-
-import org.jspecify.annotations.NullMarked;

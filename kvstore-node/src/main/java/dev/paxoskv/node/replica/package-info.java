@@ -1,5 +1,0 @@
-/** The driver of a node: passes inputs to the core and executes its effects in order. */
-@NullMarked
-package dev.paxoskv.node.replica;
-
-import org.jspecify.annotations.NullMarked;

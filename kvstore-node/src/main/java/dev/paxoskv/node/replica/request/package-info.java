@@ -1,5 +1,0 @@
-/** The answer to a request of a client, and the ways in which it can fail. */
-@NullMarked
-package dev.paxoskv.node.replica.request;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A thread with one task, and its queue. */
-@NullMarked
-package dev.paxoskv.node.replica.thread;
-
-import org.jspecify.annotations.NullMarked;

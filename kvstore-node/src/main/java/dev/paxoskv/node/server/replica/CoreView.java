@@ -1,0 +1,38 @@
+package dev.paxoskv.node.server.replica;
+
+import dev.paxoskv.node.paxos.PaxosNode;
+import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.session.SessionNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The state that the core last published.
+ *
+ * @param protocol the state of the protocol
+ * @param sessionOpen whether the node can send writes
+ * @param pendingWrites the number of writes of its clients without a result
+ * @param pendingReads the number of unconfirmed reads of its clients
+ */
+record CoreView(PaxosNode.Status protocol, boolean sessionOpen, int pendingWrites, int pendingReads) {
+
+    /** Returns the current state; call it on the thread that owns the node. */
+    static CoreView of(SessionNode<?> node) {
+        return new CoreView(node.status(), node.isSessionOpen(), node.pendingWrites(), node.pendingReads());
+    }
+
+    ClusterView clusterView(NodeStatus node) {
+        Map<MemberId, ClusterView.Progress> peers = new HashMap<>();
+        protocol.progress()
+                .forEach((member, known) -> peers.put(
+                        member,
+                        new ClusterView.Progress(
+                                known.chosenUpTo(),
+                                known.durableUpTo(),
+                                known.heard(),
+                                known.version(),
+                                known.keepsUp())));
+        return new ClusterView(node, Optional.of(protocol.latest()), protocol.settled(), peers);
+    }
+}

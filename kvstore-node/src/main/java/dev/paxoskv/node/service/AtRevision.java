@@ -1,4 +1,0 @@
-package dev.paxoskv.node.service;
-
-/** A result, and the revision of the store that it belongs to. */
-public record AtRevision<T>(long revision, T value) {}

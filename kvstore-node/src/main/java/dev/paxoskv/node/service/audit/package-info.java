@@ -1,5 +1,0 @@
-/** The audit log: who has logged in, which requests were rejected, and what administrators have changed. */
-@NullMarked
-package dev.paxoskv.node.service.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Administration of a cluster for all interfaces: validation, and operations that take several steps. */
-@NullMarked
-package dev.paxoskv.node.service.members;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The whole state as a sequence of verified frames: from a captured state, to a file or another member, and back into an
- * empty store.
- */
-@NullMarked
-package dev.paxoskv.node.snapshot;
-
-import org.jspecify.annotations.NullMarked;

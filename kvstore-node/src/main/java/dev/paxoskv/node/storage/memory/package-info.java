@@ -1,5 +1,0 @@
-/** The storage engine on the heap, for tests and demonstrations. */
-@NullMarked
-package dev.paxoskv.node.storage.memory;
-
-import org.jspecify.annotations.NullMarked;

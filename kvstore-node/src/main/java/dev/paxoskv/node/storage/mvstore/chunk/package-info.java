@@ -1,5 +1,0 @@
-/** MVStore's file, made safe against power failures. This package depends on its format. */
-@NullMarked
-package dev.paxoskv.node.storage.mvstore.chunk;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The redo journal: batches of records in preallocated files. */
-@NullMarked
-package dev.paxoskv.node.storage.mvstore.journal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The index of all keys, in memory. */
-@NullMarked
-package dev.paxoskv.node.storage.versions.index;
-
-import org.jspecify.annotations.NullMarked;

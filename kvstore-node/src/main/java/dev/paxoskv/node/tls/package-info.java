@@ -1,5 +1,0 @@
-/** TLS: certificates from PEM files, which can change while a process runs, and the gRPC ports that they secure. */
-@NullMarked
-package dev.paxoskv.node.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,299 @@
+package dev.paxoskv.node.tools.undo;
+
+import dev.paxoskv.client.DiffOptions;
+import dev.paxoskv.client.Keys;
+import dev.paxoskv.client.Pages;
+import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.client.ReadOptions;
+import dev.paxoskv.client.error.UnavailableException;
+import dev.paxoskv.client.internal.http.Answer;
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.ClusterCalls;
+import dev.paxoskv.client.internal.http.KeyCalls;
+import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.http.RestClient;
+import dev.paxoskv.client.internal.wire.RevisionTime;
+import dev.paxoskv.client.internal.wire.TxnBody;
+import dev.paxoskv.client.internal.wire.Wire;
+import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.Cluster;
+import dev.paxoskv.client.model.DiffPage;
+import dev.paxoskv.client.model.Entry;
+import dev.paxoskv.client.model.HistoryPage;
+import dev.paxoskv.client.model.TxnResult;
+import dev.paxoskv.node.platform.input.PointInTime;
+import dev.paxoskv.node.platform.input.Times;
+import dev.paxoskv.node.statemachine.Author;
+import dev.paxoskv.node.statemachine.command.KeyValue;
+import dev.paxoskv.node.statemachine.store.KeyRange;
+import dev.paxoskv.node.tools.rest.BulkWrites;
+import dev.paxoskv.node.tools.undo.kubernetes.KeyReader;
+import dev.paxoskv.node.undo.Batches;
+import dev.paxoskv.node.undo.Difference;
+import dev.paxoskv.node.undo.Selection;
+import dev.paxoskv.node.undo.Step;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster as {@code diff} and {@code revert} use it. They need permissions only for the prefix. Used by one thread. */
+public final class ClusterKeys implements Batches.Store, AutoCloseable {
+
+    private static final Set<String> NO_HISTORY = Set.of("compacted", "time_unknown");
+    private static final int NAMES_AT_ONCE = 5_000;
+
+    private final RestClient client;
+    private final RestClient history;
+    private final Consumer<String> progress;
+
+    /** Takes over a client, and closes it in the end. */
+    public ClusterKeys(RestClient client, Consumer<String> progress) {
+        this.client = client;
+        this.history = client.observed(ClusterKeys::requireHistory);
+        this.progress = progress;
+    }
+
+    public String clusterId() {
+        return client.send(ClusterCalls.CONFIRMED_VIEW, Cluster.class).clusterId();
+    }
+
+    /** The history of the cluster does not reach a point. Another source may have it. */
+    static final class NoHistoryException extends RuntimeException {
+        /** The answer for a time inside the history whose revision is unknown; else null. */
+        final transient @Nullable Problem unclearTime;
+
+        NoHistoryException(String message, @Nullable Problem unclearTime) {
+            super(message, null, false, false);
+            this.unclearTime = unclearTime;
+        }
+    }
+
+    /** Returns the revision of a point, or throws a {@link NoHistoryException}. */
+    long revisionAt(PointInTime point) {
+        return point instanceof PointInTime.Revision(long revision)
+                ? revision
+                : history.send(KeyCalls.revision(point.text(), null), RevisionTime.class)
+                        .revision();
+    }
+
+    /** Returns when a revision was written. Empty if the cluster does not know that. */
+    OptionalLong timeOf(long revision) {
+        Instant time = describe(revision).map(RevisionTime::time).orElse(null);
+        return time == null ? OptionalLong.empty() : OptionalLong.of(time.toEpochMilli());
+    }
+
+    Author authorOf(long revision) {
+        return describe(revision)
+                .map(known -> new Author(known.user(), Objects.equals(known.leaseExpired(), true)))
+                .orElse(Author.UNKNOWN);
+    }
+
+    private Optional<RevisionTime> describe(long revision) {
+        return lookUp(KeyCalls.revision(revision, null), RevisionTime.class);
+    }
+
+    /** Returns the change that made the newer state of a key, if it is known. For a missing key, that is its last deletion. */
+    public Optional<HistoryPage.Version> lastChange(Difference difference) {
+        KeyValue now = difference.after();
+        Call call = KeyCalls.history(Bytes.of(difference.key()))
+                .with("limit", 1)
+                .with("cursor", now == null ? null : Long.toString(now.modRevision()));
+        return lookUp(call, HistoryPage.class)
+                .flatMap(page -> page.items().stream().findFirst())
+                .filter(last -> now == null ? last.deleted() : last.modRevision() == now.modRevision());
+    }
+
+    /** Asks for a detail that a plan can do without. */
+    private <T> Optional<T> lookUp(Call call, Class<T> type) {
+        try {
+            Answer answer = client.answer(call);
+            return answer.isSuccess() ? Optional.of(answer.as(type)) : Optional.empty();
+        } catch (UnavailableException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Reports what differs of the keys that a revision changed, or throws a {@link NoHistoryException}. */
+    void changesOf(long revision, Selection selection, Consumer<Difference> receiver) {
+        for (DiffPage.Item item : PaxosKvClient.over(history)
+                .diff(selected(selection), DiffOptions.undo(revision))
+                .items()) {
+            receiver.accept(new Difference(
+                    entry(item.key(), item.before()),
+                    entry(item.key(), item.after()),
+                    Difference.Action.KEEP.text().equals(item.action())));
+        }
+    }
+
+    /**
+     * Reports the last state of each key that was deleted after a revision and is still missing, or throws a {@link
+     * NoHistoryException}. Returns the revision at which they are missing.
+     */
+    long deletedSince(long revision, Selection selection, Consumer<KeyValue> receiver) {
+        Pages<DiffPage.Item> items = PaxosKvClient.over(history)
+                .diff(selected(selection), DiffOptions.since(revision).onlyDeleted())
+                .items();
+        items.forEach(item -> receiver.accept(Objects.requireNonNull(entry(item.key(), item.before()))));
+        return items.revision();
+    }
+
+    /** Returns the oldest revision that can be read. The history of a key tells it without further permissions. */
+    long oldestRevision(byte[] key) {
+        return Math.max(1, lastVersion(key).compactRevision());
+    }
+
+    /** Says how far back the history goes. */
+    String reach(byte[] key) {
+        long oldest = oldestRevision(key);
+        OptionalLong written = timeOf(oldest);
+        return "revision " + oldest + (written.isPresent() ? ", written at " + Times.withAge(written.getAsLong()) : "");
+    }
+
+    private HistoryPage lastVersion(byte[] key) {
+        return client.send(KeyCalls.history(Bytes.of(key)).with("limit", 1), HistoryPage.class);
+    }
+
+    /** Returns the selected keys of a {@linkplain #state state} in their order. */
+    Iterator<KeyValue> keys(Selection selection, @Nullable Long revision) {
+        return state(revision).range(selection.start(), selection.end(), true);
+    }
+
+    /**
+     * Returns a state. Its reads can throw a {@link NoHistoryException}.
+     *
+     * @param revision null for the current one
+     */
+    KeyReader state(@Nullable Long revision) {
+        return new KeyReader() {
+            @Override
+            public Iterator<KeyValue> range(byte[] from, byte[] to, boolean withValues) {
+                Keys keys =
+                        KeyRange.of(from, to).to() == null // of the prefixes in UTF-8, only the empty one has no end
+                                ? Keys.prefix("")
+                                : Keys.range(Bytes.of(from), Bytes.of(to));
+                ReadOptions options = withValues
+                        ? new ReadOptions()
+                        : new ReadOptions().keysOnly().pageSize(NAMES_AT_ONCE);
+                return PaxosKvClient.over(history)
+                        .list(keys, revision == null ? options : options.revision(revision))
+                        .stream()
+                        .map(ClusterKeys::entry)
+                        .iterator();
+            }
+
+            @Override
+            public boolean isDeletedAfter(byte[] key, long since) {
+                return lastVersion(key).items().stream().anyMatch(last -> last.deleted() && last.modRevision() > since);
+            }
+        };
+    }
+
+    /** Reports the changes of a key that the history still has. */
+    void versionsOf(byte[] key, Consumer<HistoryPage.Version> receiver) {
+        String cursor = null;
+        do {
+            HistoryPage page = history.send(KeyCalls.history(Bytes.of(key)).with("cursor", cursor), HistoryPage.class);
+            page.items().forEach(receiver);
+            cursor = page.cursor();
+        } while (cursor != null);
+    }
+
+    private static Keys selected(Selection selection) {
+        Bytes start = Bytes.of(selection.prefix());
+        return selection.oneKey() ? Keys.of(start) : Keys.prefix(start);
+    }
+
+    private static void requireHistory(Answer answer) {
+        if (!answer.isSuccess() && NO_HISTORY.contains(Problem.of(answer).code())) {
+            Problem problem = Problem.of(answer);
+            throw new NoHistoryException(problem.text(), problem.code().equals("compacted") ? null : problem);
+        }
+    }
+
+    private static @Nullable KeyValue entry(Bytes key, DiffPage.@Nullable State state) {
+        return state == null
+                ? null
+                : entry(new Entry(
+                        key,
+                        state.value(),
+                        state.createRevision(),
+                        state.modRevision(),
+                        state.version(),
+                        state.lease()));
+    }
+
+    private static KeyValue entry(Entry entry) {
+        return new KeyValue(
+                entry.key().toByteArray(),
+                entry.value().toByteArray(),
+                entry.createRevision(),
+                entry.modRevision(),
+                entry.version(),
+                entry.lease() == null ? 0 : Long.parseUnsignedLong(entry.lease(), 16));
+    }
+
+    /** Retries also after an unknown outcome: if the transaction was executed, its conditions fail. */
+    @Override
+    public boolean write(List<Step> steps) {
+        return commit(transaction(steps, List.of()));
+    }
+
+    /** The same, if another key also has this create revision, which is 0 for a missing key. */
+    boolean writeWhile(byte[] key, long createRevision, List<Step> steps) {
+        return commit(transaction(steps, List.of(TxnBody.Condition.createRevisionIs(Bytes.of(key), createRevision))));
+    }
+
+    private boolean commit(TxnBody transaction) {
+        return BulkWrites.commitIfAdmitted(client, progress, transaction)
+                .orElseThrow(Batches.TooLargeException::new)
+                .succeeded();
+    }
+
+    /** Writes without a retry after an unknown outcome, so false means that nothing was written. */
+    public boolean writeOnce(List<Step> steps) {
+        return client.send(KeyCalls.txn(Wire.write(transaction(steps, List.of()))), TxnResult.class)
+                .succeeded();
+    }
+
+    private static TxnBody transaction(List<Step> steps, List<TxnBody.Condition> others) {
+        List<TxnBody.Condition> conditions = new ArrayList<>(others);
+        List<TxnBody.Step> operations = new ArrayList<>();
+        for (Step step : steps) {
+            Bytes key = Bytes.of(step.key());
+            byte[] value = step.value();
+            conditions.add(TxnBody.Condition.modRevisionIs(key, step.seenRevision()));
+            operations.add(
+                    value == null
+                            ? new TxnBody.Step(null, /* delete= */ only(key), null)
+                            : new TxnBody.Step(new TxnBody.Put(key, Bytes.of(value), null), null, null));
+        }
+        return new TxnBody(conditions, operations, List.of());
+    }
+
+    @Override
+    public @Nullable KeyValue read(byte[] key) {
+        TxnBody.Step get = new TxnBody.Step(null, null, new TxnBody.Get(only(Bytes.of(key)), null, null));
+        TxnResult read = BulkWrites.commit(client, progress, new TxnBody(List.of(), List.of(get), List.of()));
+        return read.results().stream()
+                .flatMap(result -> result.items().stream())
+                .findFirst()
+                .map(ClusterKeys::entry)
+                .orElse(null);
+    }
+
+    private static TxnBody.Keys only(Bytes key) {
+        return new TxnBody.Keys(key, null, null, null);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,5 +1,0 @@
-/** One table of requests and callers, which all protocols must decide alike. */
-@NullMarked
-package dev.paxoskv.node.api.decisions;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Shared code for the tests of the client APIs. */
-@NullMarked
-package dev.paxoskv.node.api;
-
-import org.jspecify.annotations.NullMarked;

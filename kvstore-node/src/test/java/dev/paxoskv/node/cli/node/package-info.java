@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.cli.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.data.storage.versions;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.main.node;
+
+import org.jspecify.annotations.NullMarked;

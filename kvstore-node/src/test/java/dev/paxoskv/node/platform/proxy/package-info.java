@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.platform.proxy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.proxy;
-
-import org.jspecify.annotations.NullMarked;

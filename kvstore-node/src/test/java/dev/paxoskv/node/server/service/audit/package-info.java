@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.server.service.audit;
+
+import org.jspecify.annotations.NullMarked;

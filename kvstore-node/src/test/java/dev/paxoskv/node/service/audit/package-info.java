@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.service.audit;
-
-import org.jspecify.annotations.NullMarked;

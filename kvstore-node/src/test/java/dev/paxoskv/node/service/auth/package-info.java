@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.service.auth;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.service.members;
-
-import org.jspecify.annotations.NullMarked;

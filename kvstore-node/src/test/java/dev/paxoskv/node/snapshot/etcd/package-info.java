@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.snapshot.etcd;
-
-import org.jspecify.annotations.NullMarked;

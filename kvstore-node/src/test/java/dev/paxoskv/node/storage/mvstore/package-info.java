@@ -1,5 +1,0 @@
-/** Tests that the default storage engine keeps acknowledged data after crashes and disk failures. */
-@NullMarked
-package dev.paxoskv.node.storage.mvstore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests that apply to all storage engines. */
-@NullMarked
-package dev.paxoskv.node.storage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.paxoskv.node.storage.versions;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.tools.backup.s3;
+
+import org.jspecify.annotations.NullMarked;
