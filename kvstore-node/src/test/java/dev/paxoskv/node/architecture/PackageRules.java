@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -12,8 +13,11 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Timer;
@@ -44,6 +48,24 @@ final class PackageRules {
 
     PackageRules(String root) {
         this.table = new PackageTable(root);
+    }
+
+    /** The six top packages. {@code server} never meets {@code tools} or {@code cli}. */
+    ArchRule topPackagesUseOnlyThoseBelow() {
+        LayeredArchitecture layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
+        for (String top : List.of("main", "cli", "tools", "server", "data", "platform")) {
+            layers = layers.optionalLayer(top).definedBy(table.root() + "." + top + "..");
+        }
+        return layers.whereLayer("cli")
+                .mayOnlyAccessLayers("tools", "data", "platform")
+                .whereLayer("tools")
+                .mayOnlyAccessLayers("data", "platform")
+                .whereLayer("server")
+                .mayOnlyAccessLayers("data", "platform")
+                .whereLayer("data")
+                .mayOnlyAccessLayers("platform")
+                .whereLayer("platform")
+                .mayNotAccessAnyLayer();
     }
 
     /** Each package has a row in the table, and uses only what the row permits. */
@@ -94,7 +116,9 @@ final class PackageRules {
     ArchRule adaptersUseOnlyServices() {
         return noClasses()
                 .that(resideInAnyPackage(
-                        table.root() + ".server.api.rest..", table.root() + ".server.api.etcd..", table.root() + ".server.port.."))
+                        table.root() + ".server.api.rest..",
+                        table.root() + ".server.api.etcd..",
+                        table.root() + ".server.port.."))
                 .should()
                 .dependOnClassesThat(describe("work below the services", this::worksBelowServices))
                 .allowEmptyShould(true);
@@ -130,9 +154,14 @@ final class PackageRules {
                 .allowEmptyShould(true);
     }
 
-    /** Counts a package and its subpackages as one, so that {@code a} cannot use {@code b.c} if {@code b} uses {@code a}. */
-    ArchRule topLevelPackagesAreFreeOfCycles() {
-        return slices().matching(table.root() + ".(*)..").should().beFreeOfCycles();
+    /**
+     * Counts a package of the first two levels and its subpackages as one, so that {@code a} cannot use {@code b.c} if
+     * {@code b} uses {@code a}.
+     */
+    ArchRule upperPackagesAreFreeOfCycles() {
+        return CompositeArchRule.of(
+                        slices().matching(table.root() + ".(*)..").should().beFreeOfCycles())
+                .and(slices().matching(table.root() + ".(*).(*)..").should().beFreeOfCycles());
     }
 
     /**
@@ -147,6 +176,7 @@ final class PackageRules {
                         table.root() + ".apply..",
                         table.root() + ".feature..",
                         table.root() + ".shell..",
+                        table.root() + ".undo..",
                         table.root() + ".server.fairness.."))
                 .should(new ArchCondition<>("be pure") {
                     @Override

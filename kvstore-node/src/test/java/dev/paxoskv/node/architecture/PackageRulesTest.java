@@ -33,6 +33,16 @@ class PackageRulesTest {
     private final PackageRules rulesOfBroken = new PackageRules(BROKEN);
 
     @Test
+    void topPackagesUseOnlyThoseBelow() {
+        rules.topPackagesUseOnlyThoseBelow().check(node);
+        assertThat(failures(rulesOfBroken.topPackagesUseOnlyThoseBelow()))
+                .anyMatch(uses("tools.ToolThatDrives", "server.replica.Driver"))
+                .anyMatch(uses("server.ServerWithTool", "tools.ToolThatDrives"))
+                .anyMatch(uses("data.storage.StorageThatDrives", "server.replica.Driver"))
+                .noneMatch(uses("server.replica.Driver", "data.storage.StorageThatDrives"));
+    }
+
+    @Test
     void packagesUseWhatTheTablePermits() {
         rules.packagesUseWhatTheTablePermits().check(node);
     }
@@ -62,7 +72,7 @@ class PackageRulesTest {
     @Test
     void packagesAreFreeOfCycles() {
         rules.packagesAreFreeOfCycles().check(node);
-        rules.topLevelPackagesAreFreeOfCycles().check(node);
+        rules.upperPackagesAreFreeOfCycles().check(node);
     }
 
     @Test
@@ -133,7 +143,7 @@ class PackageRulesTest {
     void aCycleIsReported() {
         assertThat(failures(rulesOfBroken.packagesAreFreeOfCycles()))
                 .anyMatch(failure -> failure.contains("storage") && failure.contains("replica"));
-        assertThat(failures(rulesOfBroken.topLevelPackagesAreFreeOfCycles()))
+        assertThat(failures(rulesOfBroken.upperPackagesAreFreeOfCycles()))
                 .anyMatch(failure -> failure.contains("storage") && failure.contains("replica"));
     }
 

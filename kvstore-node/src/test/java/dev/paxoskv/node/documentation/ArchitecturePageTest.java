@@ -7,20 +7,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the table of packages, which a new developer reads first, agrees with the code. */
 class ArchitecturePageTest {
     private static final Path PAGE = Path.of("..", "src-docs", "internals", "architecture.md");
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z0-9]+)` \\|");
-    private static final Pattern TOP_LEVEL_PACKAGE = Pattern.compile("/dev/paxoskv/node/(\\w+)/");
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| `([a-z0-9]+|(?:server|data|tools|platform)\\.[a-z0-9]+)` \\|");
+    private static final Pattern PACKAGE =
+            Pattern.compile("/dev/paxoskv/node/(?:((?:server|data|tools|platform)/\\w+)|\\w+)/");
 
     @Test
-    void hasOneRowForEachTopLevelPackage() throws IOException {
+    void hasOneRowForEachPackageOfTheUpperLevels() throws IOException {
         List<String> packages = MainCode.sources().stream()
-                .flatMap(file -> TOP_LEVEL_PACKAGE.matcher(file.toString()).results())
-                .map(match -> match.group(1))
+                .flatMap(file -> PACKAGE.matcher(file.toString()).results())
+                .flatMap(match -> Stream.of(match.group().split("/")[4], match.group(1)))
+                .filter(Objects::nonNull)
+                .map(path -> path.replace('/', '.'))
                 .distinct()
                 .toList();
 
