@@ -218,12 +218,12 @@ class RepeatedWriteTest extends TwoNodes {
     @Test
     void withoutASessionNothingIsWritten() {
         once = ofFirst().retryFor(Duration.ZERO).build();
-        first.answers(CLOSE, problem(404, "path_not_found", "none"));
+        first.answers(CLOSE, problem(503, "sessions_unavailable", "none"));
 
         assertThatThrownBy(this::put).isInstanceOf(UnavailableException.class);
         assertThatThrownBy(() -> once.delete("k"))
                 .isInstanceOf(UnavailableException.class)
-                .hasMessageContaining("upgrade all members");
+                .hasMessageContaining("sessions_unavailable");
         assertThat(first.requests()).hasSize(2).allMatch(request -> request.startsWith(OPEN));
     }
 }
