@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,14 +17,13 @@ class ArchitecturePageTest {
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| `([a-z0-9]+|(?:server|data|tools|platform)\\.[a-z0-9]+)` \\|");
     private static final Pattern PACKAGE =
-            Pattern.compile("/dev/paxoskv/node/(?:((?:server|data|tools|platform)/\\w+)|\\w+)/");
+            Pattern.compile("/dev/paxoskv/node/(?=(\\w+))((?:server|data|tools|platform)/\\w+|\\w+)/");
 
     @Test
     void hasOneRowForEachPackageOfTheUpperLevels() throws IOException {
         List<String> packages = MainCode.sources().stream()
                 .flatMap(file -> PACKAGE.matcher(file.toString()).results())
-                .flatMap(match -> Stream.of(match.group().split("/")[4], match.group(1)))
-                .filter(Objects::nonNull)
+                .flatMap(match -> Stream.of(match.group(1), match.group(2)))
                 .map(path -> path.replace('/', '.'))
                 .distinct()
                 .toList();
