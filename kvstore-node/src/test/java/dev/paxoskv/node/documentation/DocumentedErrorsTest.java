@@ -19,6 +19,8 @@ class DocumentedErrorsTest {
     private static final Pattern ERROR =
             Pattern.compile("(?:\"etcdserver: |(?:EtcdErrors\\.invalid|precondition)\\(\\s*\")([^\";,]+)");
 
+    private static final Pattern SHORTENED = Pattern.compile("`((?:[a-z]+ ){3,})…`");
+
     /** Mistakes in the arguments of a request, which need no remedy. */
     private static final Set<String> SELF_EXPLANATORY = Set.of(
             "a compare has the unknown",
@@ -46,9 +48,15 @@ class DocumentedErrorsTest {
 
         assertThat(errors).containsAll(SELF_EXPLANATORY);
         assertThat(errors)
-                .filteredOn(error -> !SELF_EXPLANATORY.contains(error) && !manual.contains("`" + error))
+                .filteredOn(error -> !SELF_EXPLANATORY.contains(error) && !quotes(manual, error))
                 .as("errors that neither troubleshooting.md nor grpc.md quotes")
                 .isEmpty();
+    }
+
+    /** A quote of at least three words may leave out the rest of an error. */
+    private static boolean quotes(String manual, String error) {
+        return manual.contains("`" + error)
+                || SHORTENED.matcher(manual).results().anyMatch(start -> error.startsWith(start.group(1)));
     }
 
     private static Set<String> errors() throws IOException {

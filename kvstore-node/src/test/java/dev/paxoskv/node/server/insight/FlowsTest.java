@@ -22,13 +22,13 @@ class FlowsTest {
     }
 
     @Test
-    void addsUpTheMembersThatReportFlows() throws IOException {
-        Usage older = new ObjectMapper().readValue("""
-            {"total":{},"groups":[],"keys":[],"clients":[],"slow":[],"watchers":[]}""", Usage.class);
-        Usage first = older.withFlows(List.of(flow("a", "", "writes", 2), flow("", "a", "writes", 3)), 5);
-        Usage second = older.withFlows(List.of(flow("a", "", "writes", 2), flow("a", "", "reads", 1)), 5);
+    void addsUpTheFlowsOfTheMembers() throws IOException {
+        Usage idle = new ObjectMapper().readValue("""
+            {"total":{},"groups":[],"keys":[],"clients":[],"slow":[],"watchers":[],"flows":[]}""", Usage.class);
+        Usage first = idle.withFlows(List.of(flow("a", "", "writes", 2), flow("", "a", "writes", 3)), 5);
+        Usage second = idle.withFlows(List.of(flow("a", "", "writes", 2), flow("a", "", "reads", 1)), 5);
 
-        assertThat(Usage.merge(List.of(older, first, second), 2).flows())
+        assertThat(Usage.merge(List.of(idle, first, second), 2).flows())
                 .containsExactly(flow("a", "", "writes", 4), flow("", "a", "writes", 3));
     }
 

@@ -50,7 +50,7 @@ class SnapshotRouteTest extends HttpTestBase {
                 SnapshotFile.read(new ByteArrayInputStream(answer.asByteArray()), new SnapshotSink() {
                     @Override
                     public void version(byte[] key, Version version) {
-                        live.putIfAbsent(new String(key, UTF_8), new String(version.value(), UTF_8));
+                        live.put(new String(key, UTF_8), new String(version.value(), UTF_8));
                     }
                 });
         assertThat(live).isEqualTo(Map.of("a", "three", "b", "two"));
