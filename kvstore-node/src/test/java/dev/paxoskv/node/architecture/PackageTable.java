@@ -346,6 +346,7 @@ final class PackageTable {
             entry(
                     "server.runtime",
                     Set.of(
+                            "platform.input",
                             "feature",
                             "shell",
                             "data.recovery",

@@ -41,35 +41,35 @@ class DriverMutationTest {
         return Stream.of(
                 new Defect(
                         "the applier reads the log before it is written",
-                        new Patch("replica/ApplyLoop.java", "disk.barrier().join();", ""),
+                        new Patch("server/replica/ApplyLoop.java", "disk.barrier().join();", ""),
                         2),
                 new Defect(
                         "a checkpoint does not wait for the log",
-                        new Patch("replica/Checkpointer.java", "disk.barrier().join();", ""),
+                        new Patch("server/replica/Checkpointer.java", "disk.barrier().join();", ""),
                         1),
                 new Defect(
                         "votes leave before they are written",
                         new Patch(
-                                "replica/core/DiskWriter.java",
+                                "server/replica/core/DiskWriter.java",
                                 "long micros = records.isEmpty()",
                                 "requests.forEach(request -> request.sendAfterSync().forEach(core::release));"
                                         + "long micros = records.isEmpty()"),
                         1),
                 new Defect(
                         "two threads run the core at once",
-                        new Patch("replica/thread/Mailbox.java", "!ownerWaits || lent ||", "!ownerWaits ||"),
+                        new Patch("server/replica/thread/Mailbox.java", "!ownerWaits || lent ||", "!ownerWaits ||"),
                         1),
                 new Defect(
                         "the journal is not synced",
                         new Patch(
-                                "storage/mvstore/journal/Journal.java",
+                                "data/storage/mvstore/journal/Journal.java",
                                 "file.force();\n        lastChecksum =",
                                 "lastChecksum ="),
                         6),
                 new Defect(
                         "a checkpoint drops the journal before it is durable",
                         new Patch(
-                                "storage/mvstore/Checkpoints.java",
+                                "data/storage/mvstore/Checkpoints.java",
                                 "maps.store().commit();",
                                 "journal.dropBelow(journal.end()); maps.store().commit();"),
                         1));
@@ -92,12 +92,12 @@ class DriverMutationTest {
                         1),
                 new Defect(
                         "compaction keeps deleted keys",
-                        new Patch("storage/versions/Compaction.java", "cleaned.add(each.key());", ""),
+                        new Patch("data/storage/versions/Compaction.java", "cleaned.add(each.key());", ""),
                         1),
                 new Defect(
                         "a snapshot does not give the applier its configurations",
                         new Patch(
-                                "replica/ApplyLoop.java",
+                                "server/replica/ApplyLoop.java",
                                 "entryApplier(machine, genesis, header.configurations());",
                                 "entryApplier(machine, genesis, new java.util.TreeMap<>());"),
                         1));
@@ -120,7 +120,7 @@ class DriverMutationTest {
                         7),
                 new Defect(
                         "a pause counts as one tick",
-                        new Patch("replica/core/CoreLoop.java", "node.ticksPerPause()", "1"),
+                        new Patch("server/replica/core/CoreLoop.java", "node.ticksPerPause()", "1"),
                         8),
                 new Defect(
                         "pauses extend the request timeout",
@@ -129,7 +129,7 @@ class DriverMutationTest {
                 new Defect(
                         "a repeated renewal is remembered again",
                         new Patch(
-                                "replica/lease/RememberedRenewals.java",
+                                "server/replica/lease/RememberedRenewals.java",
                                 "repeat(notLogged(view.leases()));",
                                 "List<Long> due = notLogged(view.leases()); repeat(due);"
                                         + "timer.after(1000, () -> add(due, view.leases().renewals()));"),
@@ -141,14 +141,14 @@ class DriverMutationTest {
         return Stream.of(
                 new Defect(
                         "the applier waits for the previous checkpoint",
-                        new Patch("replica/Checkpointer.java", "storage.isCheckpointRunning()", "false"),
+                        new Patch("server/replica/Checkpointer.java", "storage.isCheckpointRunning()", "false"),
                         5),
                 new Defect(
                         "a loading member leads", new Patch("paxos/PaxosNode.java", "|| acceptor.isLoading()", ""), 1),
                 new Defect(
                         "a member votes only when a snapshot is loaded",
                         new Patch(
-                                "replica/ApplyLoop.java",
+                                "server/replica/ApplyLoop.java",
                                 "core.report(new Input.Installed(header.slot(), header.configurations()));",
                                 ""),
                         2),
@@ -162,7 +162,7 @@ class DriverMutationTest {
     static Stream<Defect> transferDefects() {
         return Stream.of(new Defect(
                 "the next snapshot continues an abandoned one",
-                new Patch("replica/ApplyLoop.java", "installer.abandon();\n        snapshot", "snapshot"),
+                new Patch("server/replica/ApplyLoop.java", "installer.abandon();\n        snapshot", "snapshot"),
                 1));
     }
 

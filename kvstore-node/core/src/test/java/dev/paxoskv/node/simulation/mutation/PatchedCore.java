@@ -40,10 +40,10 @@ public class PatchedCore extends ClassLoader {
             ROOT + "paxos.",
             ROOT + "statemachine.",
             ROOT + "apply.",
-            ROOT + "storage.",
-            ROOT + "replica.",
-            ROOT + "watch.",
-            ROOT + "service.lock.",
+            ROOT + "data.storage.",
+            ROOT + "server.replica.",
+            ROOT + "server.watch.",
+            ROOT + "server.service.lock.",
             ROOT + "simulation.",
             ROOT + "scenario.");
 
