@@ -12,7 +12,8 @@ final class ServiceDefects {
                 new Defect(
                         "a joining watcher misses concurrent changes",
                         "watch.md, the feed",
-                        List.of(new Patch("server/watch/Feed.java", "complete = scan.repeat(late);", "complete = true;"))),
+                        List.of(new Patch(
+                                "server/watch/Feed.java", "complete = scan.repeat(late);", "complete = true;"))),
                 new Defect(
                         "a watcher gets the last revision twice",
                         "watch.md, the feed",
@@ -21,8 +22,14 @@ final class ServiceDefects {
                         "the changes of a revision are split",
                         "watch.md, large revisions",
                         List.of(
-                                new Patch("server/watch/Distribution.java", "ENOUGH_CHANGES = 4096;", "ENOUGH_CHANGES = 1;"),
-                                new Patch("server/watch/Distribution.java", "if (next != revision && (count", "if ((count"))),
+                                new Patch(
+                                        "server/watch/Distribution.java",
+                                        "ENOUGH_CHANGES = 4096;",
+                                        "ENOUGH_CHANGES = 1;"),
+                                new Patch(
+                                        "server/watch/Distribution.java",
+                                        "if (next != revision && (count",
+                                        "if ((count"))),
                 new Defect(
                         "lease time runs too fast",
                         "leases.md, time",
