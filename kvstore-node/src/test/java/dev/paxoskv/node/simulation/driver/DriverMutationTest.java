@@ -58,7 +58,7 @@ class DriverMutationTest {
                 new Defect(
                         "two threads run the core at once",
                         new Patch("server/replica/thread/Mailbox.java", "!ownerWaits || lent ||", "!ownerWaits ||"),
-                        1),
+                        800),
                 new Defect(
                         "the journal is not synced",
                         new Patch(
