@@ -98,7 +98,7 @@ record Diagnosis(URI judge, Received<StatusReport> report) {
                         node.memberId().isEmpty() ? null : node.memberId(),
                         node.name() + " at " + endpoint + " does not serve: " + text,
                         view.takesPart()
-                                ? "Check the network between this node and the other members, which have a quorum."
+                                ? "Check the network between this node and the other members, which have a quorum. The node's log says if they reject its version or its certificate."
                                 : "Use an endpoint that serves, if there is one. The node's log has details."));
     }
 

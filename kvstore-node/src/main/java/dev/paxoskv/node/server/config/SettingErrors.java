@@ -53,7 +53,8 @@ final class SettingErrors {
 
     private static String unknown(String name) {
         return SettingNames.PREFIX + name + " is not a setting; "
-                + Spelling.closest(name, SettingNames.ALL)
+                + Variables.meantBy(name)
+                        .or(() -> Spelling.closest(name, SettingNames.ALL))
                         .map(intended -> "did you mean " + SettingNames.PREFIX + intended + "?")
                         .orElse("check its spelling");
     }

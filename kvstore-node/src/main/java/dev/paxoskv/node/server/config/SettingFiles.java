@@ -123,7 +123,7 @@ public final class SettingFiles implements SmallRyeConfigBuilderCustomizer {
                 Variables.settingOf(name)
                         .ifPresent(setting -> problems.reject("cannot read " + name + " in " + file
                                 + ": its line must neither begin with 'export', nor follow one that ends with a"
-                                + " backslash, and the file must be UTF-8 or UTF-16"
+                                + " backslash, and the file must be UTF-8, or UTF-16 with a byte order mark"
                                 + SettingSources.keepData(setting)));
             }
         }

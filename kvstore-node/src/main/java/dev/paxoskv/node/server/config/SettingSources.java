@@ -23,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads the settings from system properties, variables and files, and finds those that would be misread or ignored. */
 public final class SettingSources {
     private static final String DATA = SettingNames.PREFIX + "data";
+    private static final String DECOMPRESS = "decompress-bodies";
     private static final Pattern WITHOUT_UNIT = Pattern.compile("\\+?(?=.*[1-9])[\\d.]+");
 
     /** Without these, a node would use another directory, or found a cluster alone. */
     private static final Set<String> NEVER_EMPTY = Set.of("name", "cluster-file", "cluster.members");
 
     /** What these names asked for always happens, so they must not stop a node as an unknown name does. */
-    static final List<String> ALWAYS_ON = List.of("cluster.prepare-reservations", "decompress-bodies");
+    static final List<String> ALWAYS_ON = List.of("cluster.prepare-reservations", DECOMPRESS);
 
     private SettingSources() {}
 
@@ -73,6 +74,12 @@ public final class SettingSources {
             given(config, name)
                     .ifPresent(_ -> problems.warn(
                             SettingNames.PREFIX + name + " is not needed, because it is always on: remove it"));
+        }
+        if (given(config, DECOMPRESS).isPresent()
+                && !config.getOptionalValue(SettingNames.PREFIX + DECOMPRESS, Boolean.class)
+                        .orElse(true)) {
+            problems.reject(SettingNames.PREFIX + DECOMPRESS + " cannot be turned off: remove it, and let programs that"
+                    + " store compressed bytes omit the header Content-Encoding");
         }
         for (ConfigSource source : config.getConfigSources()) {
             PropertyKeys.check(source, name -> given(config, name).isPresent(), problems);

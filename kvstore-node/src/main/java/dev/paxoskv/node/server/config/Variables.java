@@ -68,6 +68,7 @@ public final class Variables {
             Map.entry("GRPC", "GRPC_ADDR"),
             Map.entry("AUTO_COMPACTION_RETENTION", "COMPACTION_RETENTION"),
             Map.entry("CLIENT_CRL_FILE", "TLS_CRL_FILE"),
+            Map.entry("STORAGE_TAIL_SLOTS", "STORAGE_TAIL_ENTRIES"),
             Map.entry("JAVA_OPTIONS", "JAVA_OPTS"),
             Map.entry("JVM_OPTS", "JAVA_OPTS"));
 
@@ -125,6 +126,12 @@ public final class Variables {
         return SettingNames.ALL.stream()
                 .filter(setting -> variable.equals(PREFIX + SettingNames.variable(setting)))
                 .findFirst();
+    }
+
+    /** Returns the setting that people mean by a name that is none, such as {@code data-dir}. */
+    static Optional<String> meantBy(String name) {
+        return Optional.ofNullable(MISTAKEN.get(SettingNames.variable(name)))
+                .flatMap(meant -> settingOf(PREFIX + meant));
     }
 
     private static void report(

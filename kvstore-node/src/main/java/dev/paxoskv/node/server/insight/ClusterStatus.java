@@ -274,7 +274,7 @@ public record ClusterStatus(
                 "unreachable",
                 "is not reachable from " + node.name() + ": " + reason + ".",
                 "Check that it runs, and that " + member.peerAddress()
-                        + " can be reached. If its data is lost, replace the member.");
+                        + " can be reached. Its log says if its version or its certificate is rejected. If its data is lost, replace the member.");
     }
 
     private static boolean isFull(MemberStatus status) {

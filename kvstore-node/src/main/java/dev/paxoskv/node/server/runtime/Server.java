@@ -3,6 +3,7 @@ package dev.paxoskv.node.server.runtime;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.node.data.peer.PeerChannels;
 import dev.paxoskv.node.data.recovery.KeptData;
+import dev.paxoskv.node.platform.input.Causes;
 import dev.paxoskv.node.platform.memory.MemoryPlan;
 import dev.paxoskv.node.platform.network.Listener;
 import dev.paxoskv.node.platform.network.ServiceManager;
@@ -276,7 +277,7 @@ public final class Server {
         try {
             return AuditLog.to(file);
         } catch (IOException failure) {
-            throw new IOException("cannot write the audit log " + file + ": " + failure, failure);
+            throw new IOException("cannot write the audit log " + file + ": " + Causes.of(failure), failure);
         }
     }
 

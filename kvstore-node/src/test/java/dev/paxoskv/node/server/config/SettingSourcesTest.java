@@ -62,10 +62,21 @@ class SettingSourcesTest {
     }
 
     @Test
-    void decompressingBodiesGetsAWarning() {
+    void onlyTurningDecompressionOffStopsTheNode() {
         expanded(Map.of("paxoskv.decompress-bodies", "true"));
 
         assertThat(warnings).singleElement().asString().contains("decompress-bodies is not needed");
+        rejects("decompress-bodies cannot be turned off", "DECOMPRESS_BODIES=false");
+    }
+
+    @Test
+    void aMistakenNameLeadsToTheSetting() {
+        rejects("did you mean PAXOSKV_STORAGE_TAIL_ENTRIES?", "STORAGE_TAIL_SLOTS=5000");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> expanded(Map.of("paxoskv.storage.tail-slots", "5000")))
+                .withMessageContaining("did you mean paxoskv.storage.tail-entries?");
+        assertThat(config("STORAGE_TAIL_ENTRIES=5000").replica().tail())
+                .isNotEqualTo(config().replica().tail());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.paxoskv.node.data.storage.PrivateFiles;
+import dev.paxoskv.node.platform.input.Causes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -63,7 +64,7 @@ public final class AppliedPassword {
         } catch (NoSuchFileException _) {
             return false;
         } catch (IOException failure) {
-            throw new IllegalStateException("cannot read " + file + ": " + failure, failure);
+            throw new IllegalStateException("cannot read " + file + ": " + Causes.of(failure), failure);
         }
         if (hash.length == 0) {
             write(passwords.hash(password));

@@ -2,6 +2,7 @@ package dev.paxoskv.node.server.service.auth;
 
 import static dev.paxoskv.node.statemachine.AuthState.ROOT;
 
+import dev.paxoskv.node.platform.input.Causes;
 import dev.paxoskv.node.platform.input.PasswordText;
 import dev.paxoskv.node.platform.input.TextReader;
 import dev.paxoskv.node.platform.scope.PeriodicTasks;
@@ -111,7 +112,7 @@ public final class RootPassword {
             return lines.getFirst();
         } catch (IOException failure) {
             throw new IllegalArgumentException(
-                    "cannot read the password of root from " + file + ": " + failure, failure);
+                    "cannot read the password of root from " + file + ": " + Causes.of(failure), failure);
         }
     }
 
