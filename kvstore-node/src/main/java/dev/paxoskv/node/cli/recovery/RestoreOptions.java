@@ -12,6 +12,7 @@ import dev.paxoskv.node.data.recovery.Restore;
 import dev.paxoskv.node.data.recovery.RestoreResult;
 import dev.paxoskv.node.data.recovery.RevisionBump;
 import dev.paxoskv.node.data.recovery.SnapshotOrigin;
+import dev.paxoskv.node.data.snapshot.SnapshotHeader;
 import dev.paxoskv.node.data.snapshot.SnapshotSink;
 import dev.paxoskv.node.data.snapshot.etcd.EtcdAlarm;
 import dev.paxoskv.node.data.snapshot.etcd.EtcdSnapshot;
@@ -127,8 +128,17 @@ public final class RestoreOptions {
         Reader restore = new Reader() {
             @Override
             public void read(Consumer<SnapshotSink> state) {
-                SnapshotOrigin<RuntimeException> checked = sink -> state.accept(sink.after(
-                        header -> checkQuorum(only, header.latestConfiguration().members())));
+                SnapshotOrigin<RuntimeException> checked = new SnapshotOrigin<>() {
+                    @Override
+                    public void readInto(SnapshotSink sink) {
+                        state.accept(sink);
+                    }
+
+                    @Override
+                    public void check(SnapshotHeader header) {
+                        checkQuorum(only, header.latestConfiguration().members());
+                    }
+                };
                 report(console, Restore.run(checked, founding.engine(), directory, only, cluster, bump));
             }
 

@@ -8,6 +8,7 @@ import dev.paxoskv.node.paxos.model.ClusterId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Restores a snapshot into an empty directory, which becomes the data directory of a new cluster's first member. If it is
@@ -42,11 +43,22 @@ public final class Restore {
             ClusterId cluster,
             RevisionBump bump)
             throws E {
-        return run(
-                engine,
-                directory,
-                cluster,
-                held -> Replacement.build(held, engine, founder, cluster, bump, false, snapshot));
+        return run(engine, directory, cluster, (Builder<E>) held -> {
+            boolean wasEmpty = held.content() == HeldDirectory.Content.EMPTY;
+            AtomicBoolean refused = new AtomicBoolean();
+            SnapshotOrigin<E> checked = sink -> snapshot.readInto(sink.after(header -> {
+                refused.set(true);
+                snapshot.check(header);
+                refused.set(false);
+            }));
+            try {
+                return Replacement.build(held, engine, founder, cluster, bump, false, checked);
+            } finally {
+                if (wasEmpty && refused.get()) {
+                    held.abandonReplacement();
+                }
+            }
+        });
     }
 
     /**

@@ -29,7 +29,7 @@ public interface RevisionBump {
             }
             throw new StorageException(
                     "cannot choose a revision that no client has seen, because this machine's clock ("
-                            + clock.instant() + ") is behind the data. Nothing was changed. Correct the clock, or add"
+                            + clock.instant() + ") is behind the data. No data was changed. Correct the clock, or add"
                             + " --bump-revision with more revisions than clients can have seen since this data, such as 1000000000");
         };
     }

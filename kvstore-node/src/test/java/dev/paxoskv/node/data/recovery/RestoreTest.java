@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.paxoskv.node.cluster.SmallFileSystem;
 import dev.paxoskv.node.data.snapshot.SnapshotException;
 import dev.paxoskv.node.data.snapshot.SnapshotFile;
+import dev.paxoskv.node.data.snapshot.SnapshotHeader;
+import dev.paxoskv.node.data.snapshot.SnapshotSink;
 import dev.paxoskv.node.data.storage.HeldDirectory;
 import dev.paxoskv.node.data.storage.StorageException;
 import dev.paxoskv.node.data.storage.StorageOptions;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,6 +130,34 @@ class RestoreTest {
             try (SingleNode node = new SingleNode(to)) {
                 assertSame(node.read(), backup.view());
             }
+        }
+    }
+
+    @Test
+    void aRefusalLeavesTheDirectoryAsItWas() throws Exception {
+        try (Backup backup = Backup.of(temporary.resolve("from"), 50)) {
+            SnapshotOrigin<IOException> refusing = new SnapshotOrigin<>() {
+                @Override
+                public void readInto(SnapshotSink sink) throws IOException {
+                    reading(backup.file()).readInto(sink);
+                }
+
+                @Override
+                public void check(SnapshotHeader header) {
+                    throw new IllegalStateException("the old cluster serves");
+                }
+            };
+            Path empty = temporary.resolve("empty");
+            Path failed = temporary.resolve("failed");
+            assertThatThrownBy(() -> restore(Arrays.copyOf(backup.file(), backup.file().length / 2), failed))
+                    .isInstanceOf(SnapshotException.class);
+            for (Path to : List.of(empty, failed)) {
+                assertThatThrownBy(() -> Restore.run(refusing, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE))
+                        .hasMessage("the old cluster serves");
+            }
+
+            assertThat(empty).isDirectoryNotContaining(file -> !file.endsWith("LOCK"));
+            assertThatThrownBy(() -> new SingleNode(failed)).hasMessageContaining("one that failed");
         }
     }
 
