@@ -99,11 +99,14 @@ public final class AdminWorkload {
     /** Moves clients and the leadership away from a node, and waits until it has answered all requests. */
     private void retire(Node node, Runnable then) {
         node.close(true);
-        if (node.leads()) {
-            transferLeadership(node, MemberId.NONE, () -> drain(node, then));
-        } else {
-            drain(node, then);
-        }
+        // a transfer is answered shortly before its target leads
+        when(() -> world.nodes().stream().anyMatch(Node::leads), "a member leads", () -> {
+            if (node.leads()) {
+                transferLeadership(node, MemberId.NONE, () -> drain(node, then));
+            } else {
+                drain(node, then);
+            }
+        });
     }
 
     private boolean othersServe(Node node) {
