@@ -38,6 +38,7 @@ import dev.paxoskv.node.cli.shell.CompletionCommand;
 import dev.paxoskv.node.cli.shell.ShellCommand;
 import dev.paxoskv.node.cli.snapshot.SnapshotCommand;
 import dev.paxoskv.node.cli.undo.DiffCommand;
+import dev.paxoskv.node.cli.undo.EraseHistoryCommand;
 import dev.paxoskv.node.cli.undo.RevertCommand;
 import dev.paxoskv.node.cli.users.AuthCommand;
 import dev.paxoskv.node.cli.users.ClassCommand;
@@ -68,7 +69,7 @@ final class Subcommands {
             new Task(
                     "Read and write keys",
                     List.of("put", "get", "del", "keys", "search", "watch", "txn", "export", "import")),
-            new Task("View history and undo", List.of("history", "diff", "revert", "compact")),
+            new Task("View history and undo", List.of("history", "diff", "revert", "compact", "erase-history")),
             new Task("Coordinate programs", List.of("lease", "lock", "elect", "holders")),
             new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "compare", "bench")),
             new Task("Run a cluster", List.of("local", "node", "etcd", "member", "leader", "follow")),
@@ -132,6 +133,7 @@ final class Subcommands {
             case "import" -> new ImportCommand(console);
             case "diff" -> new DiffCommand(console);
             case "revert" -> new RevertCommand(console);
+            case "erase-history" -> new EraseHistoryCommand(console);
             case "lease" -> new LeaseCommand(console);
             case "lock" -> new LockCommand(console);
             case "elect" -> new ElectCommand(console);

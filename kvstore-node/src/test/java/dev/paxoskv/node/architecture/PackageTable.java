@@ -165,6 +165,22 @@ final class PackageTable {
             entry("server.browse", Set.of("statemachine")),
             entry("tools.undo.kubernetes", Set.of("data.kubernetes", "statemachine", "shell")),
             entry("undo", Set.of("statemachine")),
+            entry(
+                    "data.undo",
+                    Set.of("undo", "statemachine", "data.storage", "data.storage.mvstore", "platform.input")),
+            entry(
+                    "server.undo",
+                    Set.of(
+                            "undo",
+                            "data.undo",
+                            "statemachine",
+                            "paxos.model",
+                            "data.storage.mvstore",
+                            "server.replica",
+                            "server.replica.peers",
+                            "platform.input",
+                            "platform.memory",
+                            "platform.scope")),
             entry("data.kubernetes", Set.of("platform.input")),
             entry("platform.input", Set.of()),
             entry("platform.host", Set.of()),
@@ -260,6 +276,7 @@ final class PackageTable {
                             "server.fairness",
                             "data.kubernetes",
                             "platform.memory",
+                            "server.undo",
                             "paxos.preference",
                             "feature",
                             "platform.scope",
@@ -286,6 +303,7 @@ final class PackageTable {
                     "server.api.rest",
                     Set.of(
                             "platform.memory",
+                            "server.undo",
                             "platform.scope",
                             "undo",
                             "server.insight",
@@ -331,6 +349,7 @@ final class PackageTable {
                     "server.config",
                     Set.of(
                             "platform.network",
+                            "server.undo",
                             "paxos.model",
                             "platform.input",
                             "platform.memory",
@@ -346,6 +365,8 @@ final class PackageTable {
             entry(
                     "server.runtime",
                     Set.of(
+                            "data.undo",
+                            "server.undo",
                             "platform.input",
                             "feature",
                             "shell",

@@ -29,14 +29,15 @@ public final class Mistakes {
     /** Any 24 seeds in a row have all modes. */
     public Mistakes(int seed) {
         Random random = new Random(seed * 0x9e3779b97f4a7c15L);
+        older = 4 + random.nextInt(8);
         selection = new Selection(
                 List.of("", "k/", "k/1").get(seed % 3).getBytes(UTF_8),
                 seed % 3 == 2,
                 (seed & 1) != 0,
-                (seed & 2) != 0);
+                (seed & 2) != 0 ? older + 1 : Selection.ALL,
+                null);
         includeLeased = (seed & 4) != 0;
-        older = 4 + random.nextInt(8);
-        int newest = older + 2 + random.nextInt(selection.oneRevision() ? 4 : 16);
+        int newest = older + 2 + random.nextInt(selection.isPartial() ? 4 : 16);
         while (states.size() <= newest) {
             write(random, states.size() == older + 1);
         }
@@ -111,7 +112,7 @@ public final class Mistakes {
             last--;
         }
         if (last == older
-                || (selection.oneRevision() && last != older + 1)
+                || (selection.isPartial() && last != older + 1)
                 || (selection.onlyDeleted() && states.getLast().containsKey(key))) {
             return newest;
         }

@@ -142,7 +142,7 @@ class RevertModelTest {
 
         History history() {
             ReadView view = machine.view();
-            return new History(view, range -> (Reply.RangeReply) view.page(range));
+            return History.of(view);
         }
 
         @Override
@@ -351,7 +351,9 @@ class RevertModelTest {
                     key -> expected.compute(key, (_, now) -> onlyDeleted && now != null ? now : past.get(key)));
 
             Comparison plan = Comparison.of(
-                    older, cluster.machine.view().revision(), new Selection(new byte[0], false, onlyDeleted, true));
+                    older,
+                    cluster.machine.view().revision(),
+                    new Selection(new byte[0], false, onlyDeleted, older + 1, null));
             cluster.inParts(PagedRevert.of(plan, false), 1 + seed * seed);
 
             assertThat(cluster.contents()).as("seed %d", seed).isEqualTo(expected);

@@ -85,9 +85,12 @@ public final class Protections {
     }
 
     private static Optional<String> retentionWithoutUnit(PaxosKVClusterSpec spec) {
-        return MemberSettings.value(spec, "compaction.retention")
-                .filter(value -> WITHOUT_UNIT.matcher(value.strip()).matches())
-                .map(_ -> "the setting compaction.retention has no unit: write a duration such as 8h or 30m");
+        return Stream.of("compaction.retention", "undo.retention")
+                .filter(name -> MemberSettings.value(spec, name)
+                        .filter(value -> WITHOUT_UNIT.matcher(value.strip()).matches())
+                        .isPresent())
+                .findFirst()
+                .map(name -> "the setting " + name + " has no unit: write a duration such as 8h or 30m");
     }
 
     /** The default prefix of groups depends on the image, whose release the operator cannot know before it runs. */

@@ -3,17 +3,19 @@ package dev.paxoskv.client;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.model.DiffPage;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What a diff compares. Each method that is not static changes this object, and returns it. */
 public final class DiffOptions {
     private final @Nullable String from;
-    private final @Nullable Long undo;
+    private final @Nullable String undo;
+    private @Nullable String author;
     private @Nullable Long to;
     private boolean onlyDeleted;
     private boolean includeLeased;
 
-    private DiffOptions(@Nullable String from, @Nullable Long undo) {
+    private DiffOptions(@Nullable String from, @Nullable String undo) {
         this.from = from;
         this.undo = undo;
     }
@@ -30,7 +32,19 @@ public final class DiffOptions {
 
     /** Compares only the keys that this revision changed, with their state before it. */
     public static DiffOptions undo(long revision) {
-        return new DiffOptions(null, Arguments.revision(revision));
+        return new DiffOptions(null, Long.toString(Arguments.revision(revision)));
+    }
+
+    /** Compares only the keys that these revisions and those between them changed. */
+    public static DiffOptions undo(long first, long last) {
+        Arguments.require(Arguments.revision(first) <= last, "the first revision must not be after the last one");
+        return first == last ? undo(first) : new DiffOptions(null, first + ".." + last);
+    }
+
+    /** Selects only the changes of this user. A revert keeps those of others, and each key that another one wrote last. */
+    public DiffOptions author(String user) {
+        author = Objects.requireNonNull(user);
+        return this;
     }
 
     /** Compares with this revision instead of the current one. */
@@ -61,6 +75,9 @@ public final class DiffOptions {
     }
 
     private Call addSelection(Call call) {
-        return call.with("undo", undo).flag("only_deleted", onlyDeleted).flag("include_leased", includeLeased);
+        return call.with("undo", undo)
+                .with("author", author)
+                .flag("only_deleted", onlyDeleted)
+                .flag("include_leased", includeLeased);
     }
 }

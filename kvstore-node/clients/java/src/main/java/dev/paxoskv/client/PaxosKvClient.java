@@ -9,12 +9,14 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.lease.LockCalls;
 import dev.paxoskv.client.internal.wire.KeyCount;
 import dev.paxoskv.client.internal.wire.KeyPage;
-import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.ChangePage;
 import dev.paxoskv.client.model.DeleteResult;
 import dev.paxoskv.client.model.Entry;
+import dev.paxoskv.client.model.ErasedHistory;
 import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.client.model.LockOwner;
+import dev.paxoskv.client.model.RevisionInfo;
 import dev.paxoskv.client.model.SearchPage;
 import java.time.Duration;
 import java.time.Instant;
@@ -172,7 +174,7 @@ public final class PaxosKvClient implements AutoCloseable {
         return history(Bytes.of(key));
     }
 
-    /** Returns the versions of a key that are not compacted, the newest first. */
+    /** Returns the versions of a key, the newest first, as far back as an undo reaches. */
     public Pages<HistoryPage.Version> history(Bytes key) {
         return Pages.read(
                 rest,
@@ -181,14 +183,28 @@ public final class PaxosKvClient implements AutoCloseable {
                 page -> new Pages.Page<>(page.revision(), page.items(), page.cursor()));
     }
 
+    /** Returns who changed a key or a prefix and when, the oldest change first. */
+    public Pages<ChangePage.Item> changes(Keys keys, ChangeOptions options) {
+        return Pages.read(
+                rest,
+                keys.addAsKeyOrPrefix(options.call()),
+                ChangePage.class,
+                page -> new Pages.Page<>(page.revision(), page.items(), page.cursor()));
+    }
+
+    /** Erases the old values of a key or a prefix on all members, and compacts the store. It needs an administrator. */
+    public ErasedHistory eraseHistory(Keys keys) {
+        return rest.send(keys.addAsKeyOrPrefix(KeyCalls.ERASE_HISTORY), ErasedHistory.class);
+    }
+
     /** Returns the revision that the store had at a time. */
     public long revisionAt(Instant time) {
-        return rest.send(KeyCalls.revision(time, null), RevisionTime.class).revision();
+        return rest.send(KeyCalls.revision(time, null), RevisionInfo.class).revision();
     }
 
     /** Returns the second in which a revision was written, if the store knows it. */
     public Optional<Instant> timeOf(long revision) {
-        return Optional.ofNullable(rest.send(KeyCalls.revision(Arguments.revision(revision), null), RevisionTime.class)
+        return Optional.ofNullable(rest.send(KeyCalls.revision(Arguments.revision(revision), null), RevisionInfo.class)
                 .time());
     }
 

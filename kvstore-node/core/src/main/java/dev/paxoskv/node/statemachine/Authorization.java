@@ -172,8 +172,10 @@ public final class Authorization {
         require(user -> sees(user, name));
     }
 
-    boolean seesUser(String name) {
-        return check(user -> sees(user, name)) == null;
+    /** Returns an author, or the unknown one for a user who must not be seen. */
+    public Author visible(Author author) {
+        String name = author.user();
+        return name == null || check(user -> sees(user, name)) == null ? author : Author.UNKNOWN;
     }
 
     private static boolean sees(UserRights user, String name) {

@@ -45,8 +45,15 @@ public final class ReadView {
     private final long revision;
     private final long compactRevision;
     private final RevisionTimes times;
-    private final RevisionAuthors authors;
+    private final Local local;
     private final long appliedSlot;
+
+    /**
+     * What this member knows of revisions beside the replicated state.
+     *
+     * @param keptRevision the view has all changes after it, even if they are compacted
+     */
+    record Local(RevisionAuthors authors, KeptRevisions kept, long keptRevision) {}
 
     ReadView(
             StateStore store,
@@ -62,7 +69,7 @@ public final class ReadView {
             long revision,
             long compactRevision,
             RevisionTimes times,
-            RevisionAuthors authors,
+            Local local,
             long appliedSlot) {
         this.store = store;
         this.view = view;
@@ -77,7 +84,7 @@ public final class ReadView {
         this.revision = revision;
         this.compactRevision = compactRevision;
         this.times = times;
-        this.authors = authors;
+        this.local = local;
         this.appliedSlot = appliedSlot;
     }
 
@@ -86,24 +93,7 @@ public final class ReadView {
      * throw a {@link DeniedException}.
      */
     public ReadView as(Principal reader) {
-        return auth.isEnabled()
-                ? new ReadView(
-                        store,
-                        view,
-                        leases,
-                        auth,
-                        quotas,
-                        classes,
-                        follow,
-                        fence,
-                        reader,
-                        limits,
-                        revision,
-                        compactRevision,
-                        times,
-                        authors,
-                        appliedSlot)
-                : this;
+        return auth.isEnabled() ? with(reader, compactRevision) : this;
     }
 
     /**
@@ -113,6 +103,15 @@ public final class ReadView {
      * @param held an earlier view of the {@linkplain #isOfSameStore same store}, with an open {@link #hold()}
      */
     public ReadView withRevisionsOf(ReadView held) {
+        return with(principal, Math.min(compactRevision, held.compactRevision));
+    }
+
+    /** The same view with the compacted revisions that the undo history does not have yet. */
+    public KeptView kept() {
+        return new KeptView(with(principal, Math.min(compactRevision, local.keptRevision)), compactRevision(), local);
+    }
+
+    private ReadView with(Principal reader, long oldest) {
         return new ReadView(
                 store,
                 view,
@@ -122,12 +121,12 @@ public final class ReadView {
                 classes,
                 follow,
                 fence,
-                principal,
+                reader,
                 limits,
                 revision,
-                Math.min(compactRevision, held.compactRevision),
+                oldest,
                 times,
-                authors,
+                local,
                 appliedSlot);
     }
 
@@ -205,9 +204,7 @@ public final class ReadView {
 
     /** Returns who made a revision. A user whom the reader may not see is unknown. */
     public Author authorOf(long changeRevision) {
-        Author author = changeRevision > revision ? Author.UNKNOWN : authors.get(changeRevision);
-        String user = author.user();
-        return user == null || authorization().seesUser(user) ? author : Author.UNKNOWN;
+        return authorization().visible(changeRevision > revision ? Author.UNKNOWN : local.authors.get(changeRevision));
     }
 
     /** The last applied slot of this view. */
@@ -419,6 +416,12 @@ public final class ReadView {
     public VersionCursor changes(long fromRevision, int fromSubRevision) {
         authorization().requireAdministrator();
         return view.changes(fromRevision, fromSubRevision);
+    }
+
+    /** The same for a reader that passes each change once, and so should not displace what caches have for others. */
+    public VersionCursor scanChanges(long fromRevision, int fromSubRevision) {
+        authorization().requireAdministrator();
+        return view.scanChanges(fromRevision, fromSubRevision);
     }
 
     /**

@@ -40,6 +40,8 @@ final class RevisionAuthors {
         page.append(author);
         bytes += page.bytes();
         while (bytes > MAX_BYTES) {
+            oldestRevision =
+                    Math.max(oldestRevision, pages.firstEntry().getValue().last() + 1);
             dropOldest();
         }
     }
@@ -52,7 +54,7 @@ final class RevisionAuthors {
 
     /** Forgets the revisions before this one. */
     synchronized void compact(long revision) {
-        oldestRevision = revision;
+        oldestRevision = Math.max(oldestRevision, revision);
         while (!pages.isEmpty() && pages.firstEntry().getValue().last() < revision) {
             dropOldest();
         }
@@ -66,10 +68,40 @@ final class RevisionAuthors {
     }
 
     synchronized Author get(long revision) {
+        return find(pages, oldestRevision, revision);
+    }
+
+    private static Author find(TreeMap<Long, AuthorPage> pages, long oldest, long revision) {
         Map.Entry<Long, AuthorPage> page = pages.floorEntry(revision);
-        return page == null || revision < oldestRevision
+        return page == null || revision < oldest
                 ? Author.UNKNOWN
                 : page.getValue().get(revision);
+    }
+
+    /** Returns the authors that are known now, which a later compaction does not change. */
+    synchronized Known known() {
+        return new Known(new TreeMap<>(pages), oldestRevision);
+    }
+
+    /** The authors from a revision on. */
+    final class Known {
+        private final TreeMap<Long, AuthorPage> shared;
+        private final long from;
+
+        private Known(TreeMap<Long, AuthorPage> shared, long from) {
+            this.shared = shared;
+            this.from = from;
+        }
+
+        long from() {
+            return from;
+        }
+
+        Author get(long revision) {
+            synchronized (RevisionAuthors.this) { // the newest page still grows
+                return find(shared, from, revision);
+            }
+        }
     }
 
     /** Returns no bytes if no author is known. */

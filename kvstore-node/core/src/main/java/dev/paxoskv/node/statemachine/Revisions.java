@@ -20,6 +20,7 @@ final class Revisions {
     private final LeaseTable leases;
     private final QuotaTable quotas;
     private final RevisionAuthors authors = new RevisionAuthors();
+    private final KeptRevisions kept = new KeptRevisions();
     private long revision = 1;
     private long compactRevision = NEVER;
     private RevisionTimes times = RevisionTimes.NONE;
@@ -57,7 +58,26 @@ final class Revisions {
     void compact(long newRevision) {
         assert compactRevision < newRevision && newRevision <= revision : "compacts at " + newRevision;
         compactRevision = newRevision;
-        authors.compact(newRevision);
+        authors.compact(oldest());
+    }
+
+    KeptRevisions kept() {
+        return kept;
+    }
+
+    /** The oldest revision whose state the store must still have. */
+    long oldest() {
+        return Math.min(compactRevision, kept.after());
+    }
+
+    /** Keeps the changes after a revision despite compactions, or {@linkplain KeptRevisions#NONE none}. */
+    void keepAfter(long recorded) {
+        if (kept.after() == KeptRevisions.NONE) {
+            kept.begin(recorded, times);
+        } else {
+            kept.moveTo(recorded);
+        }
+        authors.compact(oldest());
     }
 
     RevisionAuthors authors() {
@@ -70,6 +90,7 @@ final class Revisions {
 
     /** Gives the revisions after {@code before} a time, and forgets the times of compacted ones. */
     void date(long before, long millis, long jumpMillis) {
+        kept.date(before, revision, millis, jumpMillis, times.latest());
         times = times.retained(Math.min(compactRevision, before), millis).after(before, revision, millis, jumpMillis);
     }
 

@@ -18,6 +18,8 @@ final class SavedState {
     /** An entry of its own, which a stored state can lack. */
     static final String AUTHORS = "statemachine.authors";
 
+    private static final String KEPT = "statemachine.kept";
+
     private static final int FORMAT = 1;
 
     private final StateStore store;
@@ -55,7 +57,14 @@ final class SavedState {
     }
 
     void save(long appliedSlot) {
-        store.putMeta(COUNTERS, counters(appliedSlot));
+        long kept = revisions.kept().after();
+        boolean keeps = kept != KeptRevisions.NONE;
+        Counters counters = new Counters(
+                appliedSlot, revisions.current(), revisions.compacted(), keeps ? kept : Revisions.NEVER, chain.value());
+        store.putMeta(COUNTERS, counters.encode());
+        if (keeps) {
+            store.putMeta(KEPT, revisions.kept().encode());
+        }
         store.putMeta(SESSIONS, tables());
         LazyBytes authors = revisions.authors().encode();
         if (authors.length() > 0 || store.meta(AUTHORS) != null) {
@@ -75,14 +84,7 @@ final class SavedState {
     }
 
     static byte[] counters(long appliedSlot, long revision, long compactRevision, long chainHash) {
-        return new BinaryWriter()
-                .putByte(FORMAT)
-                .putFixed(appliedSlot)
-                .putFixed(revision)
-                .putFixed(compactRevision)
-                .putFixed(Revisions.NEVER) // format 1 says here how far space was freed; engines know that themselves
-                .putFixed(chainHash)
-                .toBytes();
+        return new Counters(appliedSlot, revision, compactRevision, Revisions.NEVER, chainHash).encode();
     }
 
     /** The sessions, the leases, the users, the quotas, the classes and the times of revisions, in bytes. */
@@ -122,6 +124,10 @@ final class SavedState {
         if (authors != null) {
             revisions.authors().restore(authors, saved.revision);
         }
+        byte[] kept = store.meta(KEPT);
+        if (kept != null) {
+            revisions.kept().restore(kept, saved.keptRevision);
+        }
         byte[] withoutQuotas = QuotaTableCodec.decode(ClassTableCodec.decode(dated.others(), classes), quotas);
         LeaseTableCodec.decode(AuthTableCodec.decode(withoutQuotas, auth), sessions, leases);
         leases.attachAll(store);
@@ -147,7 +153,22 @@ final class SavedState {
         return name.equals(SESSIONS) ? change.apply(entry) : entry;
     }
 
-    private record Counters(long appliedSlot, long revision, long compactRevision, long chainHash) {
+    /**
+     * @param keptRevision no space of later changes was freed. A release that frees it regardless writes {@link Revisions#NEVER}
+     *     here first, and so does a snapshot
+     */
+    private record Counters(long appliedSlot, long revision, long compactRevision, long keptRevision, long chainHash) {
+        byte[] encode() {
+            return new BinaryWriter()
+                    .putByte(FORMAT)
+                    .putFixed(appliedSlot)
+                    .putFixed(revision)
+                    .putFixed(compactRevision)
+                    .putFixed(keptRevision)
+                    .putFixed(chainHash)
+                    .toBytes();
+        }
+
         static Counters of(byte[] entry) {
             BinaryReader in = new BinaryReader(entry, "counters of the state machine");
             if (in.getByte() != FORMAT) {
@@ -156,8 +177,7 @@ final class SavedState {
             long appliedSlot = in.getFixed();
             long revision = in.getFixed();
             long compactRevision = in.getFixed();
-            in.getFixed();
-            Counters counters = new Counters(appliedSlot, revision, compactRevision, in.getFixed());
+            Counters counters = new Counters(appliedSlot, revision, compactRevision, in.getFixed(), in.getFixed());
             in.requireEnd();
             return counters;
         }

@@ -207,7 +207,7 @@ public final class StateMachine {
         leases.publish(revisions.current());
         return new ReadView(
                 store,
-                store.publish(revisions.compacted()),
+                store.publish(revisions.compacted(), revisions.oldest()),
                 leases,
                 auth.state(),
                 quotas,
@@ -219,8 +219,28 @@ public final class StateMachine {
                 revisions.current(),
                 revisions.compacted(),
                 revisions.times(),
-                revisions.authors(),
+                new ReadView.Local(
+                        revisions.authors(), revisions.kept(), revisions.kept().after()),
                 slot);
+    }
+
+    /**
+     * Lets compactions free only the changes up to a revision, because the undo history lacks the later ones. It never goes
+     * back, and begins at the compacted revision. Every applied slot must be finished.
+     *
+     * @param recorded null to keep nothing for that history
+     * @return whether compaction can free more now
+     */
+    public boolean keepChangesAfter(@Nullable Long recorded) {
+        long before = revisions.kept().after();
+        long least = before == KeptRevisions.NONE ? Math.max(1, revisions.compacted()) : before;
+        long after = recorded == null ? KeptRevisions.NONE : Math.clamp(recorded, least, revisions.current());
+        if (after == before) {
+            return false;
+        }
+        revisions.keepAfter(after);
+        published = viewAt(appliedSlot());
+        return before < revisions.compacted();
     }
 
     /** The last finished slot; 0 for none. */

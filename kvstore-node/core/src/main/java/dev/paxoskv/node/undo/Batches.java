@@ -52,7 +52,9 @@ public final class Batches {
         /** It changed after the plan, or after the revision that is undone. */
         CHANGED,
         /** Its value and a condition on it do not fit into one request. */
-        TOO_LARGE
+        TOO_LARGE,
+        /** Its old value is erased. */
+        ERASED
     }
 
     /** Learns the outcome of each step, in their order. */

@@ -14,10 +14,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before the key in the older state, or {@linkplain Selection#followsDeletions before its deletion}; null if it did not exist
  * @param after the key in the newer state; null if it does not exist
- * @param superseded whether one revision is undone, and a later one has written or deleted this key again
+ * @param superseded whether only some changes are undone, and another one has written or deleted this key last
+ * @param isErased whether the value of one state is erased, and therefore empty here
+ * @param origin of the last change up to the newer state
  */
 public record Difference(
-        @Nullable KeyValue before, @Nullable KeyValue after, boolean superseded) {
+        @Nullable KeyValue before, @Nullable KeyValue after, boolean superseded, boolean isErased, Origin origin) {
+    /** Creates a difference of which only the two states are known. */
+    public Difference(@Nullable KeyValue before, @Nullable KeyValue after) {
+        this(before, after, false, false, Origin.UNKNOWN);
+    }
+
+    /** Returns null if the two states are known to be the same. */
+    public static @Nullable Difference of(
+            @Nullable OldValue older, @Nullable OldValue newer, boolean superseded, Origin origin) {
+        KeyValue before = older == null ? null : older.entry();
+        KeyValue after = newer == null ? null : newer.entry();
+        boolean isErased = (older != null && older.isErased()) || (newer != null && newer.isErased());
+        boolean differs = isErased || ((before != null || after != null) && !isSame(before, after));
+        return differs ? new Difference(before, after, superseded, isErased, origin) : null;
+    }
+
+    public Difference madeBy(Origin change) {
+        return new Difference(before, after, superseded, isErased, change);
+    }
 
     /** What happened to the key since the older state. */
     public enum Kind {
@@ -34,10 +54,12 @@ public record Difference(
         /** Nothing, because of a lease. */
         SKIP,
         /** Nothing, because of a later write. */
-        KEEP;
+        KEEP,
+        /** Nothing, because a value is erased. */
+        ERASED;
 
         public boolean writes() {
-            return this != SKIP && this != KEEP;
+            return this == RESTORE || this == RESET || this == DELETE;
         }
 
         /** The name in plans and in the REST API. */
@@ -58,7 +80,7 @@ public record Difference(
         while (before != null || after != null) {
             int order = before == null ? 1 : after == null ? -1 : Keys.compare(before.key(), after.key());
             if (order != 0 || !isSame(before, after)) {
-                receiver.accept(new Difference(order <= 0 ? before : null, order >= 0 ? after : null, false));
+                receiver.accept(new Difference(order <= 0 ? before : null, order >= 0 ? after : null));
             }
             before = order <= 0 ? next(older) : before;
             after = order >= 0 ? next(newer) : after;
@@ -77,12 +99,21 @@ public record Difference(
         return Objects.requireNonNull(before == null ? after : before).key();
     }
 
+    long bytes() {
+        return (long) key().length
+                + (before == null ? 0 : before.value().length)
+                + (after == null ? 0 : after.value().length);
+    }
+
     public Kind kind() {
         return before == null ? Kind.CREATED : after == null ? Kind.DELETED : Kind.CHANGED;
     }
 
     /** Decides for the command line, the REST API and the console. */
     public Action action(boolean includeLeased) {
+        if (isErased) {
+            return Action.ERASED;
+        }
         if (superseded) {
             return Action.KEEP;
         }

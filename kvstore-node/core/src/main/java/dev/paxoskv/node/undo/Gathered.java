@@ -1,11 +1,10 @@
 package dev.paxoskv.node.undo;
 
-import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
@@ -18,19 +17,23 @@ import java.util.zip.CRC32C;
 public record Gathered(PlanSize size, List<Mark> marks, boolean hasOthers) {
     public static final Gathered NOTHING = new Gathered(PlanSize.EMPTY, List.of(), false);
 
+    /** Far more keys than a transaction has, because others can have the same hash. */
+    private static final int MOST_MATCHES = 1000;
+
     /** The last change of a key. Another key that matches it does no harm, because each is compared again. */
-    public record Mark(long revision, int keyHash) {
-        static Mark of(long revision, byte[] key) {
-            CRC32C hash = new CRC32C();
-            hash.update(key);
-            return new Mark(revision, (int) hash.getValue());
-        }
+    public record Mark(long revision, int keyHash) {}
+
+    private static int hash(byte[] key) {
+        CRC32C hash = new CRC32C();
+        hash.update(key);
+        return (int) hash.getValue();
     }
 
-    Gathered plus(List<Step> steps, boolean others, Comparison plan, History history) {
+    /** @param written the differences that have a step */
+    Gathered plus(List<Difference> written, boolean others) {
         List<Mark> all = new ArrayList<>(marks);
-        steps.forEach(step -> all.add(Mark.of(history.lastChange(step.key(), plan.newer()), step.key())));
-        return new Gathered(sizeWith(steps), all, hasOthers || others);
+        written.forEach(each -> all.add(new Mark(each.origin().revision(), hash(each.key()))));
+        return new Gathered(sizeWith(written.stream().map(Difference::undo).toList()), all, hasOthers || others);
     }
 
     PlanSize sizeWith(List<Step> steps) {
@@ -41,17 +44,25 @@ public record Gathered(PlanSize size, List<Mark> marks, boolean hasOthers) {
         return sum;
     }
 
-    /** Returns the marked keys before the rest of a comparison, in their order. */
-    List<byte[]> keys(Comparison rest, History history) {
-        Set<Mark> wanted = new HashSet<>(marks);
-        TreeSet<byte[]> keys = new TreeSet<>(Keys.ORDER);
-        for (long revision : marks.stream().mapToLong(Mark::revision).distinct().toArray()) {
-            history.view().keysChangedBy(revision, rest.selection().start(), rest.start(), key -> {
-                if (wanted.contains(Mark.of(revision, key))) {
-                    keys.add(key);
-                }
-            });
+    /** Returns the marked keys before the rest of a comparison. The window has a next key if too many match. */
+    KeyWindow keys(Comparison rest, History history) {
+        Comparison done = rest.done();
+        KeyWindow window = new KeyWindow(done, MOST_MATCHES);
+        if (marks.isEmpty()) {
+            return window;
         }
-        return List.copyOf(keys);
+        history.require(done.keys(), done.older(), Long.MAX_VALUE);
+        Set<Integer> hashes = marks.stream().map(Mark::keyHash).collect(Collectors.toCollection(TreeSet::new));
+        marks.stream()
+                .mapToLong(Mark::revision)
+                .filter(revision -> revision > history.boundary())
+                .distinct()
+                .forEach(revision -> history.view().keysChangedBy(revision, done.start(), rest.start(), key -> {
+                    if (hashes.contains(hash(key))) {
+                        window.add(key);
+                    }
+                }));
+        window.addRecorded(history, key -> hashes.contains(hash(key)));
+        return window;
     }
 }

@@ -4,13 +4,15 @@ import dev.paxoskv.node.statemachine.ReadView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rest of a revert whose plan is a comparison of two revisions. Unlike a plan in a file, it is small enough for a
- * client to carry between requests, but needs the store to keep both revisions.
+ * client to carry between requests, but needs the history to keep both revisions.
  *
  * @param plan the remaining keys of this pass; the newer revision is the state that the user has seen
  * @param includeLeased whether keys that had or have a lease are reverted too
@@ -90,18 +92,24 @@ public record PagedRevert(Comparison plan, Pass pass, boolean includeLeased, Gat
         return !difference.action(includeLeased).writes();
     }
 
+    private List<Difference> written(List<Difference> differences) {
+        return differences.stream().filter(each -> !skips(each)).toList();
+    }
+
     private List<Step> steps(List<Difference> differences) {
-        return differences.stream()
-                .filter(each -> !skips(each))
-                .map(Difference::undo)
-                .toList();
+        return written(differences).stream().map(Difference::undo).toList();
     }
 
     /** Returns the gathered steps and these in the order of execution; null if a cursor has lied about their size. */
     private @Nullable List<Step> wholePlan(List<Step> last, History history) {
         List<Step> all = new ArrayList<>();
-        for (byte[] key : gathered.keys(plan, history)) {
-            all.addAll(steps(plan.ofKey(key).page(history, 1).differences()));
+        KeyWindow marked = gathered.keys(plan, history);
+        if (marked.next() != null) {
+            return null;
+        }
+        for (Map.Entry<byte[], Trail> each : marked.trails().entrySet()) {
+            all.addAll(steps(Stream.ofNullable(each.getValue().difference(each.getKey(), plan, history))
+                    .toList()));
             if (!Gathered.NOTHING.sizeWith(all).isOneTransaction()) {
                 return null;
             }
@@ -175,7 +183,8 @@ public record PagedRevert(Comparison plan, Pass pass, boolean includeLeased, Gat
                     return current.begin(Pass.FREE);
                 }
                 all = current.gathered.plus(
-                        steps, steps.size() < page.differences().size(), current.plan, history);
+                        current.written(page.differences()),
+                        steps.size() < page.differences().size());
                 if (page.rest() != null) {
                     return new PagedRevert(page.rest(), Pass.GATHER, current.includeLeased, all);
                 }
@@ -202,7 +211,9 @@ public record PagedRevert(Comparison plan, Pass pass, boolean includeLeased, Gat
         /** Passes this number of steps, and the skipped keys around them. */
         private void advance(int steps) {
             for (int open = steps; done < due.size(); done++) {
-                if (due.get(done).superseded()) {
+                if (due.get(done).isErased()) {
+                    left.add(new Left(due.get(done).key(), Batches.Reason.ERASED));
+                } else if (due.get(done).superseded()) {
                     left.add(new Left(due.get(done).key(), Batches.Reason.CHANGED));
                 } else if (current.skips(due.get(done))) {
                     skipped++;

@@ -2,20 +2,29 @@ package dev.paxoskv.node.undo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.Keys;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The differences that a diff shows and a revert undoes.
  *
  * @param oneKey whether the prefix is the whole key
  * @param onlyDeleted whether only keys that are missing in the newer state count
- * @param oneRevision whether only the keys count that the revision right after the older state has changed
+ * @param lastUndone only the changes up to this revision count; {@link #ALL} for those up to the newer state
+ * @param author only the changes of this user count; null for those of anybody
  */
-public record Selection(byte[] prefix, boolean oneKey, boolean onlyDeleted, boolean oneRevision) {
+public record Selection(
+        byte[] prefix,
+        boolean oneKey,
+        boolean onlyDeleted,
+        long lastUndone,
+        @Nullable String author) {
+    public static final long ALL = Long.MAX_VALUE;
 
     /** Selects all differences below a prefix. */
     public static Selection below(byte[] prefix) {
-        return new Selection(prefix, false, false, false);
+        return new Selection(prefix, false, false, ALL, null);
     }
 
     /** The first key of the range. */
@@ -28,9 +37,24 @@ public record Selection(byte[] prefix, boolean oneKey, boolean onlyDeleted, bool
         return oneKey ? Keys.successor(prefix) : Keys.prefixEnd(prefix);
     }
 
+    public KeyRange range() {
+        return KeyRange.of(start(), end());
+    }
+
+    /** Whether some changes after the older state do not count, so that a revert keeps them. */
+    public boolean isPartial() {
+        return lastUndone != ALL || author != null;
+    }
+
+    /** Whether a change after the older state counts. */
+    public boolean undoes(Origin change) {
+        return change.revision() <= lastUndone
+                && (author == null || author.equals(change.author().user()));
+    }
+
     /** Whether all deletions between the states are undone, each with the last value of its key. Two states do not show that. */
     public boolean followsDeletions() {
-        return onlyDeleted && !oneRevision;
+        return onlyDeleted && !isPartial();
     }
 
     /** Names one of the selected keys, for messages. */

@@ -1,4 +1,4 @@
-/** Compares two states of a range of keys, and writes the older one back with conditional transactions. */
+/** Reads the past of keys from the store and its undo history, compares two states, and writes the older one back. */
 @NullMarked
 package dev.paxoskv.node.undo;
 

@@ -74,6 +74,9 @@ final class ArchiveLogCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "POINT", description = "End at this point (default: the newest).")
     private @Nullable String to;
 
+    @Option(names = "--author", paramLabel = "USER", description = "Only the changes of this user (default: all).")
+    private @Nullable String author;
+
     @Option(names = "--admin", description = "Also print the changes of users, roles, quotas and classes.")
     private boolean admin;
 
@@ -136,6 +139,9 @@ final class ArchiveLogCommand implements Callable<Integer> {
 
         @Override
         public void administered(ChangeLog.Administration change) {
+            if (author != null && !author.equals(change.user())) {
+                return;
+            }
             if (!admin) {
                 hidden++;
                 return;
@@ -156,6 +162,9 @@ final class ArchiveLogCommand implements Callable<Integer> {
 
         @Override
         public boolean changed(ChangeLog.Change change) {
+            if (author != null && !author.equals(change.user())) {
+                return true;
+            }
             ObjectNode json = json(change);
             String line = line(change.millis(), json, OneLine.of(change.key()));
             boolean withValue = output.isWide() && !change.version().isTombstone();

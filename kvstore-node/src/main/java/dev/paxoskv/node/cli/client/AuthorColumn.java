@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.client;
 
-import dev.paxoskv.client.model.HistoryPage;
 import dev.paxoskv.node.cli.common.Output;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -22,8 +22,7 @@ public final class AuthorColumn {
         return wanted == null ? isUseful && Output.isOnTerminal() : wanted;
     }
 
-    public static String of(HistoryPage.Version version) {
-        String user = version.user();
-        return user != null ? OneLine.of(user) : version.leaseExpired() ? "\\expired" : UNKNOWN;
+    public static String of(@Nullable String user, @Nullable Boolean leaseExpired) {
+        return user != null ? OneLine.of(user) : Objects.equals(leaseExpired, true) ? "\\expired" : UNKNOWN;
     }
 }

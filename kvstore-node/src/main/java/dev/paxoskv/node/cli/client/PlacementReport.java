@@ -15,6 +15,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The placements of the members by their ids, and the warnings about them and about a fence. */
@@ -40,13 +41,18 @@ public record PlacementReport(Map<String, Placed> members, List<Alarm> warnings)
 
     /** Asks a node once. The report is empty if it is too old or does not answer, because the other output is still useful. */
     public static PlacementReport ask(EndpointOptions endpoints, URI node) {
+        return statusAt(endpoints, node).map(PlacementReport::of).orElse(NONE);
+    }
+
+    /** The same for the whole status. */
+    public static Optional<StatusReport> statusAt(EndpointOptions endpoints, URI node) {
         try {
             Answer answer = endpoints.ask(node, ClusterCalls.STATUS);
             return answer.isSuccess()
-                    ? of(Received.of(answer, StatusReport.class).value())
-                    : NONE;
+                    ? Optional.of(Received.of(answer, StatusReport.class).value())
+                    : Optional.empty();
         } catch (IOException | CommandFailure | PaxosKvException unanswered) {
-            return NONE;
+            return Optional.empty();
         }
     }
 

@@ -3,7 +3,7 @@ package dev.paxoskv.node.cli.client;
 import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.wire.RevisionTime;
+import dev.paxoskv.client.model.RevisionInfo;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.platform.input.PointInTime;
@@ -42,7 +42,7 @@ public final class PointArguments {
             return revision;
         }
         Call call = KeyCalls.revision(point.text(), consistency);
-        long revision = client.send(call, RevisionTime.class).revision();
+        long revision = client.send(call, RevisionInfo.class).revision();
         if (revision < 1) {
             throw new CommandFailure(ExitCode.ERROR, "the node did not name the revision of " + point.text());
         }

@@ -12,10 +12,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code paxoskv compact REVISION}: deletes the history below a revision. */
-@Command(name = "compact", description = "Delete the old versions of all keys, up to a revision.", footer = """
+@Command(
+        name = "compact",
+        description = "Delete the old versions of all keys from the store, up to a revision.",
+        footer = """
                 Afterwards, revisions below REVISION cannot be read. The current value of every key stays, and the \
                 nodes free the space in the background. Nodes also compact automatically: see the settings \
-                'compaction.retention' and 'compaction.max-revisions'.
+                'compaction.retention' and 'compaction.max-revisions'. The undo history keeps the old values, unless \
+                you erase them with 'paxoskv erase-history'.
 
                 JSON fields: compact_revision.
 

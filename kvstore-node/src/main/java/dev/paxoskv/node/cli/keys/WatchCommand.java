@@ -7,13 +7,14 @@ import dev.paxoskv.client.internal.http.EventStream;
 import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.WatchMonitor;
-import dev.paxoskv.client.internal.wire.RevisionTime;
 import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.RevisionInfo;
 import dev.paxoskv.client.model.WatchEvent;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.client.Received;
+import dev.paxoskv.node.cli.client.TimeColumn;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -131,7 +132,7 @@ public final class WatchCommand extends ClientCommand {
     }
 
     private static ObjectNode withRevision(WatchEvent event, ObjectNode change) {
-        return OutputJson.of(new RevisionTime(event.revision(), event.time(), null, null))
+        return OutputJson.of(new RevisionInfo(event.revision(), event.time(), null, null))
                 .setAll(change);
     }
 }

@@ -6,6 +6,7 @@ import dev.paxoskv.client.error.PaxosKvException;
 import dev.paxoskv.client.internal.http.Answer;
 import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.Problem;
+import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.MemberInfo;
@@ -20,9 +21,12 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.TextTable;
 import dev.paxoskv.node.platform.input.Causes;
+import dev.paxoskv.node.platform.input.Times;
+import dev.paxoskv.node.platform.input.Visible;
 import dev.paxoskv.node.tools.members.ClusterInfo;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +48,9 @@ import picocli.CommandLine.Option;
                 - LAG is the number of committed log entries that the node has not applied yet.
                 - CONFIG (with -o wide) is 'pending' during a membership change.
                 - LEVEL (with -o wide) is the feature level.
+
+                After the table, it says how far back undo reaches at one ready endpoint. In JSON, that endpoint has \
+                the field 'undo'.
 
                 The command exits with 5 if an endpoint does not answer or is not ready. It also exits with 5 if the \
                 endpoints belong to different clusters, and then prints each cluster id with its endpoints.
@@ -81,11 +88,19 @@ public final class StatusCommand extends ClientCommand {
         Optional<EndpointStatus> asked = shown.stream()
                 .filter(status -> status.error().isEmpty())
                 .max(Comparator.comparing(EndpointStatus::isReady));
-        PlacementReport placements = asked.map(status -> PlacementReport.ask(endpoints, status.endpoint()))
-                .orElse(PlacementReport.NONE);
+        Optional<StatusReport> report = asked.flatMap(status -> PlacementReport.statusAt(endpoints, status.endpoint()));
+        PlacementReport placements = report.map(PlacementReport::of).orElse(PlacementReport.NONE);
+        Optional<StatusReport.Undo> undo = report.map(StatusReport::undo);
         String cluster = asked.map(status -> status.cluster().clusterId()).orElse("");
-        output.print(console, placements.addTo(table(shown)), () -> array(shown, cluster, placements));
+        output.print(console, placements.addTo(table(shown)), () -> {
+            ArrayNode json = array(shown, cluster, placements);
+            undo.ifPresent(reach -> ((ObjectNode) json.get(shown.indexOf(asked.orElseThrow())))
+                    .set("undo", Wire.tree(Wire.write(reach))));
+            return json;
+        });
         if (output.isText()) {
+            console.out().flush();
+            undo.ifPresent(this::explainReach);
             shown.forEach(this::explainIfNotReady);
             warnOfOpenAccess(shown);
             placements
@@ -95,6 +110,14 @@ public final class StatusCommand extends ClientCommand {
         }
         boolean split = clusters.reportDifference(console);
         return !split && all.stream().allMatch(EndpointStatus::isReady) ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    }
+
+    private void explainReach(StatusReport.Undo undo) {
+        Instant time = undo.oldestTime();
+        console.err()
+                .println("undo reaches back to revision " + undo.oldestRevision()
+                        + (time == null ? "" : " and " + Times.withAge(time.toEpochMilli())) + ": "
+                        + Visible.line(undo.reason()));
     }
 
     private void explainIfNotReady(EndpointStatus status) {

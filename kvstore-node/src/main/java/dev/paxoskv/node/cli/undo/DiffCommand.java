@@ -28,16 +28,19 @@ import picocli.CommandLine.Option;
         name = "diff",
         customSynopsis = {
             "paxoskv diff [OPTION...] (KEY | --prefix=TEXT) (--from=POINT | --snapshot=FILE)",
-            "       paxoskv diff [OPTION...] --undo=REVISION [KEY | --prefix=TEXT]"
+            "       paxoskv diff [OPTION...] --undo=REVISIONS [KEY | --prefix=TEXT]",
+            "       paxoskv diff [OPTION...] --author=USER --since=POINT [KEY | --prefix=TEXT]"
         },
         description = "Show which keys were created, changed or deleted since a point in time.",
         footer = """
                 The command compares values and leases. Each line says 'created', 'changed' or 'deleted', and names \
-                the key. With -o wide, it also has the old and the current value. The command exits with 4 if \
-                changes that it needs are unknown, as in a gap of an archive.
+                the key. --times and --authors add when and by whom it was changed last. With -o wide, the line also \
+                has the old and the current value, or '\\erased'. The command exits with 4 if changes that it needs \
+                are unknown, as in a gap of an archive.
 
                 Examples:
                   paxoskv diff --prefix app/ --from 41
+                  paxoskv diff --author deploy --since -12h
                   paxoskv diff --prefix app/ --from -2m -o wide
                   paxoskv diff --prefix /registry/deployments/ --from -2m --decode
                   paxoskv diff --prefix app/ --from 10:42 --archive s3://backups/archive
@@ -47,7 +50,7 @@ public final class DiffCommand extends ClientCommand {
     private SelectionOptions keys = new SelectionOptions();
 
     @Option(
-            names = "--from",
+            names = {"--from", "--since"},
             paramLabel = "POINT",
             converter = PointArguments.Converter.class,
             description = "The state to compare with: " + PointArguments.FORMS + ".")
@@ -57,10 +60,15 @@ public final class DiffCommand extends ClientCommand {
     private SourceOptions sources = new SourceOptions();
 
     @Mixin
+    private OriginColumns origins = new OriginColumns();
+
+    @Mixin
     private Output output = new Output();
 
     @Mixin
     private DecodeOptions decode = new DecodeOptions();
+
+    private long lines;
 
     public DiffCommand(Console console) {
         super(console);
@@ -70,7 +78,8 @@ public final class DiffCommand extends ClientCommand {
     public Integer call() {
         KeyGoal goal = keys.goal("--from", from, sources);
         try (ClusterKeys client = new ClusterKeys(endpoints.connect(), console.err()::println)) {
-            Baseline baseline = sources.plan(console, client, goal, this::print);
+            Baseline baseline = sources.plan(
+                    console, client, goal, this::print, () -> origins.areShown(lines < RevertReport.SHOWN_LINES));
             console.out().flush();
             console.err().println("compared with " + baseline.description());
             if (!baseline.isComplete()) {
@@ -88,8 +97,16 @@ public final class DiffCommand extends ClientCommand {
         OutputJson.putBytes(json, "key", difference.key());
         describe(json, "before", difference.before());
         describe(json, "after", difference.after());
-        String line = kind + "\t" + OneLine.of(difference.key());
-        if (decode.isOn(output)) {
+        OriginColumns.addTo(json, difference.origin());
+        lines++;
+        String line = kind + "\t" + OneLine.of(difference.key()) + origins.of(difference.origin());
+        if (difference.isErased()) {
+            output.print(
+                    console,
+                    line + (output.isWide() || decode.isOn(output) ? "\t\\erased" : ""),
+                    line,
+                    () -> json.put("erased", true));
+        } else if (decode.isOn(output)) {
             decode.printChange(console, output, line, valueOf(difference.before()), valueOf(difference.after()), json);
         } else {
             List<byte[]> values = List.of(valueOrDash(difference.before()), valueOrDash(difference.after()));

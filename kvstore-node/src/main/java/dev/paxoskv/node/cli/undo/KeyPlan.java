@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cli.undo;
 
-import dev.paxoskv.node.cli.client.AuthorColumn;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -20,14 +19,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The plan that undoes the differences of some keys. */
 final class KeyPlan {
     private final Console console;
     private final ClusterKeys client;
     private final RevertReport report;
-    private final AuthorColumn authors;
+    private final OriginColumns origins;
     private final boolean includeLeased;
     private final boolean atomic;
 
@@ -44,13 +42,13 @@ final class KeyPlan {
             Console console,
             ClusterKeys client,
             RevertReport report,
-            AuthorColumn authors,
+            OriginColumns origins,
             boolean includeLeased,
             boolean atomic) {
         this.console = console;
         this.client = client;
         this.report = report;
-        this.authors = authors;
+        this.origins = origins;
         this.includeLeased = includeLeased;
         this.atomic = atomic;
         for (Action action : Action.values()) {
@@ -63,7 +61,12 @@ final class KeyPlan {
         Baseline baseline;
         boolean isComplete;
         try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
-            baseline = sources.plan(console, client, goal, each -> add(plan, each));
+            baseline = sources.plan(
+                    console,
+                    client,
+                    goal,
+                    each -> add(plan, each),
+                    () -> origins.areShown(seen < RevertReport.SHOWN_LINES));
             isComplete = omitted() == 0 && baseline.isComplete();
             plan.finish(isComplete);
         }
@@ -73,6 +76,7 @@ final class KeyPlan {
                         + planned(Action.RESTORE) + " to restore, " + planned(Action.RESET) + " to reset, "
                         + planned(Action.DELETE) + " to delete"
                         + ifAny(Action.KEEP, " with a later change to keep")
+                        + ifAny(Action.ERASED, " whose old value is erased")
                         + ifAny(Action.SKIP, " with a lease to skip (see --include-leased)"),
                 baseline.revision(),
                 planned);
@@ -91,7 +95,7 @@ final class KeyPlan {
     private void add(PlanFile.Writer plan, Difference difference) {
         Action action = difference.action(includeLeased);
         if (++seen <= RevertReport.SHOWN_LINES || report.showsAll()) {
-            report.key(action, difference.key(), authorOf(difference));
+            report.key(action, difference.key(), difference.origin(), origins.of(difference.origin()));
         }
         planned.merge(action.text(), 1L, Long::sum);
         size = action.writes() ? size.plus(difference.undo()) : size;
@@ -107,14 +111,6 @@ final class KeyPlan {
         }
     }
 
-    /** Each author costs a request, so a terminal gets only the first ones by default. */
-    private @Nullable String authorOf(Difference difference) {
-        String author = authors.isShown(seen <= RevertReport.SHOWN_LINES)
-                ? client.lastChange(difference).map(AuthorColumn::of).orElse(AuthorColumn.UNKNOWN)
-                : AuthorColumn.UNKNOWN;
-        return authors.isShown(!author.equals(AuthorColumn.UNKNOWN)) ? author : null;
-    }
-
     private long planned(Action action) {
         return planned.getOrDefault(action.text(), 0L);
     }
@@ -124,12 +120,12 @@ final class KeyPlan {
     }
 
     private long omitted() {
-        return planned(Action.KEEP) + planned(Action.SKIP);
+        return planned(Action.KEEP) + planned(Action.SKIP) + planned(Action.ERASED);
     }
 
     private void checkComplete(Baseline baseline) {
         if (atomic && omitted() > 0) {
-            throw notAtomic(omitted() + " of " + seen + " keys have a later change or a lease");
+            throw notAtomic(omitted() + " of " + seen + " keys have a later change, a lease or an erased value");
         }
         if (atomic && !baseline.isComplete()) {
             throw notAtomic("some changes since the point are unknown");
@@ -141,7 +137,7 @@ final class KeyPlan {
             console.err()
                     .println(
                             "warning: this undoes " + (size.steps() == 0 ? "nothing" : "only a part")
-                                    + " of the revision, because of later changes; --atomic fails instead, and --to also undoes those");
+                                    + " of the selected changes, because of later ones; --atomic fails instead, and --to also undoes those");
         }
         if (planned(Action.SKIP) > 0) {
             console.err().println("warning: keys that had or have a lease stay as they are, without --include-leased");

@@ -16,6 +16,7 @@ import dev.paxoskv.node.tools.undo.kubernetes.Refusal;
 import dev.paxoskv.node.tools.undo.kubernetes.UndoPlan;
 import dev.paxoskv.node.tools.undo.kubernetes.UndoPlan.Outcome;
 import dev.paxoskv.node.undo.Difference.Action;
+import dev.paxoskv.node.undo.Origin;
 import dev.paxoskv.node.undo.Step;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +51,8 @@ record KubernetesPlan(
                     console,
                     client,
                     BringBack.of(target, to, client),
-                    each -> values.add(Objects.requireNonNull(each.before())));
+                    each -> values.add(Objects.requireNonNull(each.before())),
+                    () -> false);
             boolean isComplete = made.baseline().isComplete() && made.plan().isComplete();
             if (!report.isDryRun()) {
                 write(made, values, file, isComplete);
@@ -88,7 +90,7 @@ record KubernetesPlan(
             plan.stages().stream()
                     .flatMap(stage -> stage.groups().stream())
                     .flatMap(List::stream)
-                    .forEach(key -> report.key(Action.RESTORE, key, null));
+                    .forEach(key -> report.key(Action.RESTORE, key, Origin.UNKNOWN, ""));
         }
         showCounts(plan);
         report.notes("loss", "cannot return", plan.losses());

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.cli.undo;
 
-import dev.paxoskv.node.cli.client.AuthorColumn;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.client.PointArguments;
 import dev.paxoskv.node.cli.common.CommandFailure;
@@ -18,9 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,26 +28,27 @@ import picocli.CommandLine.Option;
         name = "revert",
         customSynopsis = {
             "paxoskv revert [OPTION...] (KEY | --prefix=TEXT | --all) (--to=POINT | --snapshot=FILE)",
-            "       paxoskv revert [OPTION...] --undo=REVISION [KEY | --prefix=TEXT]",
+            "       paxoskv revert [OPTION...] --undo=REVISIONS [KEY | --prefix=TEXT]",
+            "       paxoskv revert [OPTION...] --author=USER --since=POINT [KEY | --prefix=TEXT]",
             "       paxoskv revert [OPTION...] (--namespace=NAME | --crd=PLURAL.GROUP)",
             "       paxoskv revert [OPTION...] --resume=FILE"
         },
-        description = "Restore keys to an earlier state, or undo one revision.",
+        description = "Restore keys to an earlier state, or undo some revisions or the writes of a user.",
         footer = """
                 The command shows its plan and asks for confirmation. It exits with 1 if you do not confirm. It \
                 exits with 4 if it has not undone everything, and has then reverted the other keys. That is the case \
-                for keys that the plan lists as 'keep' or 'skip', for Kubernetes objects that cannot return, if \
+                for keys that the plan lists as 'keep', 'skip' or 'erased', for Kubernetes objects that cannot return, if \
                 changes that the plan needs are unknown, and for keys that changed after the plan was made, or are too \
                 large for a conditional write. A dry run exits with 4 if its plan is incomplete.
 
-                The plan of --undo names the author of the revision. --authors adds who changed each key last, which \
-                costs one request per key. By default, a terminal shows the known authors of the first 20 keys.
+                --times and --authors add when and by whom each key was changed last. With an archive or a snapshot, that \
+                costs one request per key, so a terminal then shows it only for the first 20 keys.
 
                 With -o json or -o yaml, the command prints its whole plan and its result as a sequence of \
                 documents. The field 'type' says what each one is:
 
-                - 'key' is a key of the plan. It has 'action', and 'key' or 'key_base64'. With --authors, it has the \
-                'author' if that is known.
+                - 'key' is a key of the plan. It has 'action', and 'key' or 'key_base64'. It has the \
+                'time' and the 'author' of the key's last change if those are known.
                 - 'resource' is a Kubernetes resource. It has 'resource', and the numbers 'restore', 'keep', 'skip' \
                 and 'lost'.
                 - 'loss' and 'warning' have a 'message' about Kubernetes objects.
@@ -62,6 +60,8 @@ import picocli.CommandLine.Option;
 
                 Examples:
                   paxoskv revert --undo 42   # only this revision; keep later writes
+                  paxoskv revert --undo 42..57
+                  paxoskv revert --author deploy --since -12h   # keep the writes of others
                   paxoskv revert app/mode --to 41
                   paxoskv revert --prefix app/ --to 41 --only-deleted
                   paxoskv revert --prefix app/ --to -2m --dry-run   # only show the plan
@@ -71,7 +71,6 @@ import picocli.CommandLine.Option;
                   paxoskv revert --resume /tmp/paxoskv-revert-1.plan
                 """)
 public final class RevertCommand extends ClientCommand {
-    private static final int LONGEST_ANSWER = 100;
 
     @Mixin
     private SelectionOptions keys = new SelectionOptions();
@@ -80,7 +79,7 @@ public final class RevertCommand extends ClientCommand {
     private KubernetesOptions kubernetes = new KubernetesOptions();
 
     @Option(
-            names = "--to",
+            names = {"--to", "--since"},
             paramLabel = "POINT",
             converter = PointArguments.Converter.class,
             description = "The state to go back to: " + PointArguments.FORMS + ".")
@@ -90,7 +89,7 @@ public final class RevertCommand extends ClientCommand {
     private SourceOptions sources = new SourceOptions();
 
     @Mixin
-    private AuthorColumn authors = new AuthorColumn();
+    private OriginColumns origins = new OriginColumns();
 
     @Mixin
     private Output output = new Output();
@@ -151,16 +150,16 @@ public final class RevertCommand extends ClientCommand {
                     ExitCode.USAGE,
                     "--resume continues a plan: omit the keys, the point, --archive, --dry-run, --atomic and --include-leased");
         }
-        if (ofKubernetes && (ofKeys || authors.isShown(false))) {
+        if (ofKubernetes && (ofKeys || origins.areShown(false))) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--namespace and --crd select their keys: omit KEY, --prefix, --all, --undo, --only-deleted, --atomic,"
+                    "--namespace and --crd select their keys: omit KEY, --prefix, --all, --undo, --author, --only-deleted, --atomic,"
                             + " --include-leased and --authors");
         }
         if (resume == null && !ofKubernetes && !keys.namesKeys()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "give a KEY, --prefix or --undo; use --all for all keys, and --namespace or --crd for Kubernetes");
+                    "give a KEY, --prefix, --undo or --author; use --all for all keys, and --namespace or --crd for Kubernetes");
         }
         if (keys.hasEmptyPrefix()) {
             throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty; to revert all keys, give --all");
@@ -175,7 +174,7 @@ public final class RevertCommand extends ClientCommand {
 
     private int revertKeys(ClusterKeys client, RevertReport report, PlanExecution execution) throws IOException {
         KeyGoal goal = keys.goal("--to", to, sources);
-        KeyPlan plan = new KeyPlan(console, client, report, authors, includeLeased, atomic);
+        KeyPlan plan = new KeyPlan(console, client, report, origins, includeLeased, atomic);
         try (DraftFile draft = new DraftFile(sources.workDirectory())) {
             if (!isToExecute(plan.into(draft.path(), sources, goal))) {
                 return ExitCode.OK;
@@ -188,7 +187,7 @@ public final class RevertCommand extends ClientCommand {
     private boolean isToExecute(Planned plan) throws IOException {
         boolean writes = !dryRun && plan.writes() > 0;
         if (writes && !yes) {
-            requireConfirmation(plan.writes());
+            Confirmation.require(console, "Revert " + plan.writes() + " keys?");
         }
         if (!writes && !plan.isComplete()) {
             throw Planned.incomplete();
@@ -199,20 +198,5 @@ public final class RevertCommand extends ClientCommand {
     private int run(Path file, PlanExecution execution) throws IOException {
         console.err().println("if this is interrupted, continue with: paxoskv revert --resume " + ShellWord.of(file));
         return execution.run(file);
-    }
-
-    /** A script must not take an unanswered question for a revert. */
-    private void requireConfirmation(long writes) throws IOException {
-        console.err().print("Revert " + writes + " keys? [y/N] ");
-        console.err().flush();
-        StringBuilder answer = new StringBuilder();
-        // byte by byte, because the rest of the input may belong to the shell
-        for (int c = console.in().read(); c >= 0 && c != '\n' && answer.length() < LONGEST_ANSWER; ) {
-            answer.append((char) c);
-            c = console.in().read();
-        }
-        if (!Set.of("y", "yes").contains(answer.toString().strip().toLowerCase(Locale.ROOT))) {
-            throw new CommandFailure(ExitCode.ERROR, "nothing was changed; answer y, or add --yes");
-        }
     }
 }

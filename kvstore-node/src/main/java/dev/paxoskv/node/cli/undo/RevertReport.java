@@ -1,7 +1,6 @@
 package dev.paxoskv.node.cli.undo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.paxoskv.node.cli.client.AuthorColumn;
 import dev.paxoskv.node.cli.client.OneLine;
 import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.Console;
@@ -9,10 +8,10 @@ import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.platform.input.Visible;
 import dev.paxoskv.node.undo.Batches;
 import dev.paxoskv.node.undo.Difference.Action;
+import dev.paxoskv.node.undo.Origin;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the plan and the result of {@code revert}. A plan can have millions of keys, so JSON and YAML have one document for
@@ -31,14 +30,11 @@ record RevertReport(Console console, Output output, boolean isDryRun) {
         return isDryRun || isData();
     }
 
-    /** @param author null if it is not shown */
-    void key(Action action, byte[] key, @Nullable String author) {
+    /** @param columns what the text shows of the origin */
+    void key(Action action, byte[] key, Origin origin, String columns) {
         ObjectNode json = document("key").put("action", action.text());
         OutputJson.putBytes(json, "key", key);
-        if (author != null && !author.equals(AuthorColumn.UNKNOWN)) {
-            json.put("author", author);
-        }
-        print(action.text() + "\t" + OneLine.of(key) + (author == null ? "" : "\t" + author), json);
+        print(action.text() + "\t" + OneLine.of(key) + columns, OriginColumns.addTo(json, origin));
     }
 
     /** Ends a list of this length. */
@@ -68,6 +64,7 @@ record RevertReport(Console console, Output output, boolean isDryRun) {
         String why = switch (reason) {
             case CHANGED -> "changed after the plan";
             case TOO_LARGE -> "too large for a conditional write";
+            case ERASED -> "its old value is erased";
         };
         ObjectNode json = document("left");
         OutputJson.putBytes(json, "key", key);

@@ -6,6 +6,8 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.usage.PrefixOption;
 import dev.paxoskv.node.platform.input.PointInTime;
+import dev.paxoskv.node.platform.input.RevisionRange;
+import dev.paxoskv.node.platform.input.Visible;
 import dev.paxoskv.node.tools.undo.KeyGoal;
 import dev.paxoskv.node.undo.Selection;
 import java.util.Objects;
@@ -33,14 +35,21 @@ final class SelectionOptions {
 
     @Option(
             names = "--undo",
-            paramLabel = "REVISION",
-            description = "Select only the changes of this revision, instead of all changes after POINT. Later writes"
-                    + " are kept.")
-    private @Nullable Long undo;
+            paramLabel = "REVISIONS",
+            description =
+                    "Select only the changes of this revision, or of a range such as 42..57, instead of all changes after POINT. Later writes are kept.")
+    private @Nullable String undo;
+
+    @Option(
+            names = "--author",
+            paramLabel = "USER",
+            description =
+                    "Select only the changes of this user. Those of others are kept, and so is each key that another user wrote last.")
+    private @Nullable String author;
 
     /** Whether the arguments say which keys are meant. */
     boolean namesKeys() {
-        return key != null || prefix != null || undo != null || all;
+        return key != null || prefix != null || undo != null || author != null || all;
     }
 
     /** Whether the prefix selects all keys although the user has not said so, as with a variable that is not set. */
@@ -52,7 +61,10 @@ final class SelectionOptions {
         return namesKeys() || onlyDeleted;
     }
 
-    private Selection selection() {
+    private Selection selection(long lastUndone) {
+        if ("".equals(author)) {
+            throw new CommandFailure(ExitCode.USAGE, "--author needs the name of a user");
+        }
         String single = PrefixOption.key(key, prefix);
         String below = PrefixOption.prefix(key, prefix);
         if (single != null && (below != null || single.isEmpty())) {
@@ -62,7 +74,7 @@ final class SelectionOptions {
         if (all && !start.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "--all selects all keys: omit KEY and --prefix");
         }
-        return new Selection(start.getBytes(UTF_8), single != null, onlyDeleted, undo != null);
+        return new Selection(start.getBytes(UTF_8), single != null, onlyDeleted, lastUndone, author);
     }
 
     /**
@@ -71,17 +83,21 @@ final class SelectionOptions {
      * @param point the value of the command's own option
      */
     KeyGoal goal(String option, @Nullable PointInTime point, SourceOptions sources) {
-        Selection keys = selection();
-        if (undo == null && (point != null || sources.suppliesPoint())) {
-            return onlyDeleted ? new KeyGoal.Undelete(keys, point) : new KeyGoal.BackTo(keys, point);
+        Selection keys = selection(Selection.ALL);
+        if (undo == null && (point != null || (author == null && sources.suppliesPoint()))) {
+            return new KeyGoal.BackTo(keys, point);
         }
         if (undo == null || point != null) {
-            throw new CommandFailure(ExitCode.USAGE, "give either " + option + " POINT or --undo REVISION");
-        }
-        if (undo < 2) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "invalid --undo " + undo + ": the first revision with a change is 2");
+                    ExitCode.USAGE,
+                    "give either " + (author == null ? option : "--since") + " POINT or --undo REVISION");
         }
-        return new KeyGoal.UndoRevision(keys, undo);
+        try {
+            RevisionRange revisions = RevisionRange.parse(undo);
+            return new KeyGoal.UndoRevisions(selection(revisions.last()), revisions);
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "invalid --undo " + Visible.line(undo) + ": " + invalid.getMessage());
+        }
     }
 }

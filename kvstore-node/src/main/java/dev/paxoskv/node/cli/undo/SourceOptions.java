@@ -14,6 +14,7 @@ import dev.paxoskv.node.tools.undo.Planning;
 import dev.paxoskv.node.tools.undo.Sources;
 import dev.paxoskv.node.undo.Difference;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -68,8 +69,13 @@ final class SourceOptions {
     }
 
     /** Plans a goal. A backup is opened even if it is not needed, so that a wrong one is noticed before it matters. */
-    <P> P plan(Console console, ClusterKeys client, Goal<P> goal, Consumer<Difference> receiver) {
-        Planning planning = new Planning(client, console.err()::println, work.path(), receiver);
+    <P> P plan(
+            Console console,
+            ClusterKeys client,
+            Goal<P> goal,
+            Consumer<Difference> receiver,
+            BooleanSupplier wantsOrigin) {
+        Planning planning = new Planning(client, console.err()::println, work.path(), receiver, wantsOrigin);
         if (location == null && otherCluster != null) {
             throw new CommandFailure(ExitCode.USAGE, "--from-cluster needs --archive or --snapshot");
         }

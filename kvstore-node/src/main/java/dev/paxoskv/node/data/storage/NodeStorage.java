@@ -23,6 +23,8 @@ import java.util.function.IntConsumer;
  * there when the directory is opened again.
  */
 public interface NodeStorage extends AutoCloseable {
+    /** The directory of the undo history, inside the data directory. It belongs to the data, but no engine reads it. */
+    String UNDO_DIRECTORY = "undo-history";
 
     /** The member id: the random one that was created with the directory, or the reserved one that it has claimed. */
     MemberId member();

@@ -108,4 +108,14 @@ public final class PeriodicTasks implements AutoCloseable {
     public void closeAndWait() {
         thread.close();
     }
+
+    /** The same, but it gives up after a time. */
+    public void closeAndWait(Duration limit) {
+        thread.shutdown();
+        try {
+            var _ = thread.awaitTermination(limit.toNanos(), NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
 }

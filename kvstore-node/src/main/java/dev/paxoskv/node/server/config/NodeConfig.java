@@ -20,6 +20,7 @@ import dev.paxoskv.node.server.service.auth.RequiredLogin;
 import dev.paxoskv.node.server.service.auth.RootPassword;
 import dev.paxoskv.node.server.service.auth.TokenOptions;
 import dev.paxoskv.node.server.transport.TransportOptions;
+import dev.paxoskv.node.server.undo.UndoOptions;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -61,6 +62,7 @@ import java.util.function.Consumer;
  * @param retention how long an old revision stays readable; zero for no limit
  * @param maxRevisions the number of revisions that stay readable; 0 for no limit
  * @param revisionsInterval the time between two compactions by that number; zero for no fixed time
+ * @param undo how long and in how much space it keeps old values for an undo
  * @param progressInterval the time between progress notifications of an idle watch; zero to follow the retention
  * @param scrub when and how fast it reads its data to find damage
  * @param compareInterval the pause between two comparisons of its data with the other members; zero for none
@@ -95,6 +97,7 @@ public record NodeConfig(
         Duration retention,
         long maxRevisions,
         Duration revisionsInterval,
+        UndoOptions undo,
         Duration progressInterval,
         ScrubOptions scrub,
         Duration compareInterval,
@@ -161,6 +164,9 @@ public record NodeConfig(
                     settings.compaction().retention(),
                     notNegative(settings.compaction().maxRevisions()),
                     settings.compaction().revisionsInterval(),
+                    new UndoOptions(
+                            settings.undo().retention(),
+                            settings.undo().maxBytes().orElse(Long.MAX_VALUE)),
                     settings.watchProgressInterval(),
                     new ScrubOptions(
                             settings.storage().scrubInterval(),

@@ -232,12 +232,34 @@ public interface NodeSettings {
     /** When old revisions are deleted. */
     Compaction compaction();
 
+    /** The undo history. */
+    Undo undo();
+
+    /** How long old values stay available for an undo, beyond compactions. */
+    interface Undo {
+
+        /**
+         * How long a member keeps the previous value of each change, and therefore how far back you can undo it. It needs a unit.
+         * {@code 0} turns the undo history off, and deletes it.
+         */
+        @WithDefault("7d")
+        @WithConverter(DurationSetting.class)
+        Duration retention();
+
+        /**
+         * The most space for the undo history. With or without this setting, it takes at most a quarter of the space that the
+         * data leaves free on the volume.
+         */
+        @WithConverter(SizeSetting.class)
+        Optional<Long> maxBytes();
+    }
+
     /** When old revisions are deleted. */
     interface Compaction {
 
         /**
-         * How long a revision stays readable after a newer one has replaced it, and therefore how far back you can undo
-         * a change. It needs a unit. {@code 0} means no limit.
+         * How long a revision stays readable after a newer one has replaced it, for reads and watches. It needs a
+         * unit. {@code 0} means no limit.
          */
         @WithDefault("5m")
         @WithConverter(DurationSetting.class)

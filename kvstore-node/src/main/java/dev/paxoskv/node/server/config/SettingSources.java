@@ -164,9 +164,9 @@ public final class SettingSources {
             return;
         }
         String setting = SettingNames.PREFIX + name;
-        if (name.equals("compaction.retention")) {
-            problems.reject(setting + " has no unit: write " + value + "h for hours, as in etcd, or " + value
-                    + "s for seconds");
+        if (name.equals("compaction.retention") || name.equals("undo.retention")) {
+            problems.reject(setting + " has no unit: write " + value + "h for hours"
+                    + (name.startsWith("undo") ? "" : ", as in etcd") + ", or " + value + "s for seconds");
         } else {
             problems.warn(setting + " has no unit, and is read as seconds; write " + value + "s");
         }

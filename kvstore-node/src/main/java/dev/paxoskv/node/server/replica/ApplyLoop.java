@@ -70,6 +70,7 @@ final class ApplyLoop implements Worker.Task {
     private final ApplyJobs jobs;
     private final ResultReporter results;
     private final ReplicaListener listener;
+    private final KeptChanges kept = new KeptChanges(System::nanoTime);
     private volatile StateMachine machine;
     private final SortedMap<Long, Configuration> configurationsAtStart;
     private EntryApplier entryApplier;
@@ -152,6 +153,10 @@ final class ApplyLoop implements Worker.Task {
     /** The state after the last completed group of slots. Thread-safe. */
     ReadView view() {
         return machine.view();
+    }
+
+    KeptChanges kept() {
+        return kept;
     }
 
     StateLoad load() {
@@ -270,6 +275,9 @@ final class ApplyLoop implements Worker.Task {
     private void applyOnce(long waitNanos) {
         if (repair.isNeeded()) {
             return; // an installed state was damaged
+        }
+        if (kept.applyTo(machine)) {
+            checkpoints.compacted(); // only a checkpoint lets the store free them
         }
         long wait = emptyRounds < ROUNDS_UNTIL_IDLE ? waitNanos : IDLE_WAIT_FACTOR * waitNanos;
         ChosenQueue.Taken taken = queue.take(met, compacting || load.isRunning() ? 0 : wait);

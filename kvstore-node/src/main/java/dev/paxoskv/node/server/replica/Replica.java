@@ -17,6 +17,7 @@ import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.paxos.session.SessionEffect.Failure;
 import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.server.replica.NodeStatus.State;
+import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.server.replica.core.CoreInput;
 import dev.paxoskv.node.server.replica.peers.InboundHandler;
 import dev.paxoskv.node.server.replica.peers.SnapshotServer;
@@ -44,6 +45,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running member: the pure core with a disk, a network and clients.
@@ -102,6 +104,19 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
     /** Completes when the state of the start is loaded, or found damaged. Until then, this member only votes. */
     public CompletableFuture<Void> loaded() {
         return threads.load().started();
+    }
+
+    /**
+     * Lets compaction free the changes up to a revision, and keep the later ones for the undo history. Without a first call
+     * before the {@link #start}, none are kept.
+     */
+    public void releaseChanges(long revision) {
+        threads.kept().release(revision);
+    }
+
+    /** The applied state; null while it is damaged or not loaded. */
+    public @Nullable ReadView intactState() {
+        return threads.isRepairing() || !threads.load().isReadable() ? null : threads.state();
     }
 
     /** Provides snapshots of this node's state to other members. */

@@ -279,6 +279,10 @@ final class ReplicaThreads {
         return applier.load();
     }
 
+    KeptChanges kept() {
+        return applier.kept();
+    }
+
     AppliedLog log() {
         return log;
     }

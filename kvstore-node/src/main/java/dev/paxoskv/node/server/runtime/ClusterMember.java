@@ -5,6 +5,7 @@ import dev.paxoskv.node.data.peer.PeerChannels;
 import dev.paxoskv.node.data.peer.PeerIdentify;
 import dev.paxoskv.node.data.storage.HistoryFile;
 import dev.paxoskv.node.data.storage.NodeStorage;
+import dev.paxoskv.node.data.undo.UndoDirectory;
 import dev.paxoskv.node.paxos.Recovered;
 import dev.paxoskv.node.paxos.formation.Formation;
 import dev.paxoskv.node.paxos.formation.FormationStatus;
@@ -18,6 +19,7 @@ import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Standing;
 import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.platform.memory.MemoryPlan;
+import dev.paxoskv.node.platform.scope.PeriodicTasks;
 import dev.paxoskv.node.server.config.NodeConfig;
 import dev.paxoskv.node.server.replica.NodeStatus;
 import dev.paxoskv.node.server.replica.NodeStatus.State;
@@ -35,6 +37,8 @@ import dev.paxoskv.node.server.transport.PeerTransport;
 import dev.paxoskv.node.server.transport.SharedStanding;
 import dev.paxoskv.node.server.transport.formation.ClusterDiscovery;
 import dev.paxoskv.node.server.transport.formation.FormationRunner;
+import dev.paxoskv.node.server.undo.Surroundings;
+import dev.paxoskv.node.server.undo.UndoHistory;
 import dev.paxoskv.node.server.watch.Watches;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -70,6 +74,7 @@ final class ClusterMember implements RenewalBackup {
     private final Rejoin rejoin;
     private final SecureRandom random = new SecureRandom();
     private final Thread starter;
+    private final PeriodicTasks undoAnswers = new PeriodicTasks("undo-peers");
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private @Nullable NodeStorage storage;
     private @Nullable Scrubber scrubber;
@@ -84,6 +89,7 @@ final class ClusterMember implements RenewalBackup {
     private @Nullable Replica replica;
     private @Nullable AutoCompaction compaction;
     private @Nullable Publisher publisher;
+    private volatile @Nullable UndoHistory undo;
     private boolean stopped;
 
     ClusterMember(
@@ -180,6 +186,10 @@ final class ClusterMember implements RenewalBackup {
     /** Checksums do not show what was wrong before it was written, so a comparison follows. */
     private void scrubbed(long bytes) {
         metrics.scrubbed(bytes);
+        UndoHistory recorded = undo;
+        if (recorded != null) {
+            recorded.scrub();
+        }
         SharedStanding known = standing;
         if (known != null) {
             known.report(now -> now.rounds().request());
@@ -310,6 +320,9 @@ final class ClusterMember implements RenewalBackup {
                                 this::isCopying)));
         transport = started;
         replica = running;
+        if (!config.engine().equals("memory")) {
+            undo = undoHistory(running, started, genesis, space);
+        }
         running.start();
         started.start(running, running.snapshots(), space);
         started.hint(membership.latest());
@@ -334,6 +347,32 @@ final class ClusterMember implements RenewalBackup {
         publisher = publishing;
         Thread.ofPlatform().name("paxos-publish").daemon(true).start(() -> publishing.run(opened.journalEnd() > 0));
         LOG.infof("%s: member %s of cluster %s", config.name(), opened.member(), genesis.cluster());
+    }
+
+    private UndoHistory undoHistory(Replica running, PeerReports peers, Genesis genesis, SpaceQuota space) {
+        UndoHistory created = new UndoHistory(
+                new UndoDirectory(config.dataDirectory()),
+                genesis.cluster(),
+                config.undo(),
+                new Surroundings(
+                        running.status().member(),
+                        running::intactState,
+                        running::releaseChanges,
+                        () -> running.view().configuration().orElseThrow(),
+                        peers,
+                        System::currentTimeMillis,
+                        System::nanoTime,
+                        random::nextLong),
+                task -> undoAnswers.after("undo history", Duration.ZERO, task));
+        space.shareWith(created);
+        metrics.undo(created);
+        created.start();
+        return created;
+    }
+
+    /** Null until the member runs, and for an engine without files. */
+    @Nullable UndoHistory undo() {
+        return undo;
     }
 
     /** For the threads of the replica, which start before the gate knows it. */
@@ -423,10 +462,15 @@ final class ClusterMember implements RenewalBackup {
         if (scrubber != null) {
             scrubber.close();
         }
+        UndoHistory recording = undo;
+        if (recording != null) {
+            recording.close();
+        }
         boolean isClean = replica == null || replica.stop(patience);
         if (transport != null) {
             transport.stop(Duration.ofMillis(500));
         }
+        undoAnswers.close();
         if (history != null) {
             history.close();
         }

@@ -18,6 +18,9 @@ import dev.paxoskv.node.server.replica.space.SpaceStatus;
 import dev.paxoskv.node.server.replica.space.SpaceStatus.State;
 import dev.paxoskv.node.server.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.server.transport.TransportListener;
+import dev.paxoskv.node.server.transport.TransportListener.Drop;
+import dev.paxoskv.node.server.undo.Reach;
+import dev.paxoskv.node.server.undo.UndoHistory;
 import dev.paxoskv.node.server.watch.Watches;
 import dev.paxoskv.node.statemachine.LeaseTable;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -180,6 +183,18 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     }
 
     /** Registers the metrics of the keys, and of the memory for them and the leases. */
+    void undo(UndoHistory history) {
+        gauge(() -> history, "paxoskv.undo.bytes", "Size of the undo history on the disk", UndoHistory::bytes);
+        gauge(
+                () -> history,
+                "paxoskv.undo.reach.seconds",
+                "Age of the oldest state that an undo can reach",
+                _ -> history.reach()
+                        .map(Reach::millis)
+                        .map(millis -> Math.max(0, System.currentTimeMillis() - millis) / 1000.0)
+                        .orElse(Double.NaN));
+    }
+
     void data(ReplicatedStore store, Supplier<DataMemory> memory) {
         new FollowMetrics(registry, store).register();
         new SessionMetrics(registry, store).register();

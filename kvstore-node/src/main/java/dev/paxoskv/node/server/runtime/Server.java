@@ -27,6 +27,7 @@ import dev.paxoskv.node.server.service.metrics.EtcdMetrics;
 import dev.paxoskv.node.server.service.metrics.RequestMetrics;
 import dev.paxoskv.node.server.transport.PeerEndpoint;
 import dev.paxoskv.node.server.transport.PeerServer;
+import dev.paxoskv.node.server.undo.UndoHistory;
 import dev.paxoskv.node.server.watch.ProgressRule;
 import dev.paxoskv.node.server.watch.Watches;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -38,6 +39,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -120,7 +122,7 @@ public final class Server {
         Turns turns = new Turns(service, config.replica());
         new FairnessMetrics(registry).follow(turns);
         services = new Services(
-                new Services.Backend(service, service, service, service, service, watches, leases),
+                new Services.Backend(service, service, service, service, service, watches, leases, node::undo),
                 turns,
                 authenticator,
                 tls,
@@ -130,7 +132,7 @@ public final class Server {
         vitals.watchSecurity(this::security);
         HostCheck.start(vitals);
         vitals.place(config.placement());
-        endpoint.serveReports(services.overview()::answer);
+        endpoint.serveReports(this::report);
         watches.notifyBy(ProgressRule.of(config.progressInterval(), config.retention(), config.maxRevisions()));
         etcd = new EtcdServer(
                 services,
@@ -279,6 +281,13 @@ public final class Server {
         } catch (IOException failure) {
             throw new IOException("cannot write the audit log " + file + ": " + Causes.of(failure), failure);
         }
+    }
+
+    private CompletableFuture<byte[]> report(byte[] question) {
+        UndoHistory undo = node.undo();
+        return undo != null && UndoHistory.isAsked(question)
+                ? undo.answer(question)
+                : services.overview().answer(question);
     }
 
     /** Returns the node of this process. */

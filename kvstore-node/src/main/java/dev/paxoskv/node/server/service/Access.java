@@ -227,7 +227,8 @@ final class Access {
         });
     }
 
-    private CompletableFuture<Reply> writeAtLevel(RequestContext request, Operation operation) {
+    /** Proposes an operation without an entry of its own in the audit log. */
+    CompletableFuture<Reply> writeAtLevel(RequestContext request, Operation operation) {
         return levels.write(
                 () -> sealed.write(request, operation, () -> writeAsClient(request, operation)),
                 second -> request.hold(Cost.bytes(operation), second));

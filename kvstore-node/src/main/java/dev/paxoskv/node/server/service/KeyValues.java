@@ -5,11 +5,9 @@ import dev.paxoskv.node.server.browse.Grouping;
 import dev.paxoskv.node.server.browse.Search;
 import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.server.replica.request.StoreException;
-import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.EntryEncoding;
 import dev.paxoskv.node.statemachine.RangeTail;
 import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.Compare;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -260,30 +258,6 @@ public final class KeyValues {
     public <T> CompletableFuture<T> page(
             RequestContext request, Range range, Consistency consistency, Function<RangePage, T> encoder) {
         return read(request, range, consistency, view -> encoder.apply(new RangePage(request, view, range)));
-    }
-
-    /** The versions of a key, the newest first. They can only be read while the encoder runs. */
-    public record History(
-            long revision,
-            long compactRevision,
-            RevisionTimes times,
-            LongFunction<Author> authors,
-            VersionCursor versions) {}
-
-    /** Reads the versions of a key at or below a revision. */
-    public <T> CompletableFuture<T> history(
-            RequestContext request, byte[] key, long from, Consistency consistency, Function<History, T> encoder) {
-        access.counts(request, Range.of(key));
-        return access.readLong(request, consistency, view -> {
-            try (ReadView.Hold _ = view.hold()) {
-                return encoder.apply(new History(
-                        view.revision(),
-                        view.compactRevision(),
-                        view.times(),
-                        view::authorOf,
-                        Meter.sent(request, view.history(key, from))));
-            }
-        });
     }
 
     /** A part of all keys. */

@@ -7,6 +7,7 @@ import dev.paxoskv.node.server.replica.ClusterView;
 import dev.paxoskv.node.server.service.members.MemberChanges;
 import dev.paxoskv.node.server.service.members.MemberDetails;
 import dev.paxoskv.node.server.service.members.Membership;
+import dev.paxoskv.node.server.undo.UndoHistory;
 import dev.paxoskv.node.statemachine.FollowState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +33,10 @@ public final class Members {
 
     private final Access access;
     private final Membership membership;
+    private final PastReads past;
 
-    Members(Access access, Membership membership) {
+    Members(Access access, Membership membership, PastReads past) {
+        this.past = past;
         this.access = access;
         this.membership = membership;
     }
@@ -115,13 +118,20 @@ public final class Members {
                 .thenCompose(this::settled);
     }
 
-    /** Removes a member permanently. */
+    /** Removes a member permanently, but not before the others have copied its undo history. */
     public CompletableFuture<ChangeOutcome> remove(RequestContext request, LongSupplier epoch, Given<MemberId> member) {
-        return once(
-                        request,
-                        "remove member " + member.text(),
-                        () -> of(request)
-                                .remove(epoch.getAsLong(), member.parser().get()))
+        return once(request, "remove member " + member.text(), () -> {
+                    long expected = epoch.getAsLong();
+                    MemberId leaving = member.parser().get();
+                    UndoHistory undo = past.undo();
+                    return (undo == null ? CompletableFuture.completedFuture(false) : undo.isOnlyAt(leaving))
+                            .thenCompose(isNeeded -> isNeeded
+                                    ? CompletableFuture.<ChangeOutcome>completedFuture(
+                                            new ChangeOutcome.Rejected(
+                                                    ChangeOutcome.Reason.BUSY,
+                                                    "the other members are still copying the undo history of this one; try again soon, or stop it to give up that history"))
+                                    : of(request).remove(expected, leaving));
+                })
                 .thenCompose(this::settled);
     }
 

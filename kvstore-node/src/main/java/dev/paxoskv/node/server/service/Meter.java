@@ -12,9 +12,6 @@ import dev.paxoskv.node.server.watch.WatchRequest;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.statemachine.store.Version;
-import dev.paxoskv.node.statemachine.store.VersionCursor;
-import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -106,33 +103,6 @@ final class Meter {
     static KeyValue sent(RequestContext request, KeyValue entry) {
         request.sent((long) entry.key().length + entry.value().length);
         return entry;
-    }
-
-    /** Counts the values that are taken from a cursor. */
-    static VersionCursor sent(RequestContext request, VersionCursor versions) {
-        return new VersionCursor() {
-            @Override
-            public boolean next() {
-                return versions.next();
-            }
-
-            @Override
-            public byte[] key() {
-                return versions.key();
-            }
-
-            @Override
-            public VersionInfo info() {
-                return versions.info();
-            }
-
-            @Override
-            public Version version() {
-                Version version = versions.version();
-                request.sent(version.value().length);
-                return version;
-            }
-        };
     }
 
     /** Counts the keys and values of events as read by the client of a stream. The usual case takes no lock. */

@@ -25,6 +25,7 @@ import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.server.replica.peers.PeerReports;
 import dev.paxoskv.node.server.replica.request.Places;
 import dev.paxoskv.node.server.replica.request.RequestException;
+import dev.paxoskv.node.server.undo.Reach;
 import dev.paxoskv.node.server.watch.Watches;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.Authorization;
@@ -49,6 +50,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,7 @@ public final class Overview {
     private final Watches watches;
     private final Chronicle chronicle;
     private final Placements placements;
+    private final Function<ReadView, Reach> undo;
 
     /** Its own thread, because people need the status most when the others are overloaded. It has room for all calls. */
     private final ReadPool thread =
@@ -110,13 +113,19 @@ public final class Overview {
             List<Alarm> notices,
             @Nullable History history) {}
 
-    /** The oldest revision, and a time that leads to it or a later one, in milliseconds since 1970 if that is known. */
-    public record History(long revision, @Nullable Long millis) {}
+    /**
+     * How far back this node reaches.
+     *
+     * @param revision the oldest one for reads and watches
+     * @param millis a time that leads to it or a later one, if that is known
+     */
+    public record History(long revision, @Nullable Long millis, Reach undo) {}
 
     /** The load of the members with these names, without that of the missing ones. */
     public record Load(Usage usage, List<String> members, List<String> missing) {}
 
-    Overview(Access access, ClusterAdmin cluster, Watches watches) {
+    Overview(Access access, ClusterAdmin cluster, Watches watches, Function<ReadView, Reach> undo) {
+        this.undo = undo;
         this.access = access;
         this.cluster = cluster;
         this.watches = watches;
@@ -246,12 +255,12 @@ public final class Overview {
                         thread);
     }
 
-    private static History history(ReadView view) {
+    private History history(ReadView view) {
         long oldest = Math.max(1, view.compactRevision());
         OptionalLong time = view.times().timeOf(Math.max(2, oldest)); // no write has created revision 1
         // the state at the start of that second is older, and may be compacted
         long later = oldest > 1 ? 1000 : 0;
-        return new History(oldest, time.isPresent() ? Long.valueOf(time.getAsLong() + later) : null);
+        return new History(oldest, time.isPresent() ? Long.valueOf(time.getAsLong() + later) : null, undo.apply(view));
     }
 
     /** Requests that arrive during a collection get its result. */

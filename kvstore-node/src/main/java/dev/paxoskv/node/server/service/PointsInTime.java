@@ -11,8 +11,13 @@ import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.RevisionTimes;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
+import dev.paxoskv.node.undo.History;
+import dev.paxoskv.node.undo.HistoryTimes;
+import dev.paxoskv.node.undo.MissingHistoryException;
+import dev.paxoskv.node.undo.Origin;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +35,10 @@ public final class PointsInTime {
 
     private final Access access;
     private final LogService log;
+    private final PastReads past;
 
-    PointsInTime(Access access, LogService log) {
+    PointsInTime(Access access, LogService log, PastReads past) {
+        this.past = past;
         this.access = access;
         this.log = log;
     }
@@ -46,6 +53,86 @@ public final class PointsInTime {
             long revision = revision(view, point, log.clock());
             return new Point(revision, timeOf(view.times(), revision), view.authorOf(revision));
         });
+    }
+
+    /** The same, but it also finds the points that only the undo history has. */
+    public CompletableFuture<Point> describe(RequestContext request, PointInTime point, Consistency consistency) {
+        return resolve(request, point, consistency)
+                .exceptionallyCompose(failure -> !isTooOld(failure)
+                        ? CompletableFuture.failedFuture(failure)
+                        : past.ofChanges(request, consistency, history -> {
+                            Origin origin = new HistoryTimes(history).originOf(recorded(history, point, false));
+                            return new Point(origin.revision(), timeOf(origin), origin.author());
+                        }));
+    }
+
+    /**
+     * Finds the revision of a point for an undo, which checks that it has the later changes.
+     *
+     * @param point null for the current state
+     * @param orStart whether a time before the first write leads to the empty store
+     */
+    CompletableFuture<Long> revisionOf(RequestContext request, @Nullable PointInTime point, boolean orStart) {
+        return access.read(request, Consistency.LINEARIZABLE, view -> {
+                    view.authorization().requireLogin();
+                    if (point instanceof PointInTime.Revision(long revision) && revision <= view.revision()) {
+                        return revision;
+                    }
+                    boolean isEmpty = orStart && view.revision() == 1 && !(point instanceof PointInTime.Revision);
+                    return point == null || isEmpty ? view.revision() : revision(view, point, log.clock());
+                })
+                .exceptionallyCompose(failure ->
+                        point != null && (isTooOld(failure) || (orStart && is(Kind.BEFORE_START, failure)))
+                                ? past.ofChanges(
+                                        request, Consistency.LINEARIZABLE, history -> recorded(history, point, orStart))
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    static void requireOrder(long older, long newer) {
+        if (older > newer) {
+            throw new TimeException(
+                    Kind.BACKWARDS,
+                    "the older point is revision " + older + ", which is after the newer one, " + newer);
+        }
+    }
+
+    private static boolean isTooOld(Throwable failure) {
+        return is(Kind.TOO_EARLY, failure)
+                || (failure.getCause() instanceof StoreException rejected
+                        && rejected.failure().code() == ErrorCode.COMPACTED);
+    }
+
+    private static boolean is(Kind kind, Throwable failure) {
+        return failure.getCause() instanceof TimeException rejected && rejected.kind() == kind;
+    }
+
+    private long recorded(History history, PointInTime point, boolean orStart) {
+        return switch (point) {
+            case PointInTime.Revision(long revision) -> revision;
+            case PointInTime.Time(Instant time) -> recordedAt(history, time, orStart);
+            case PointInTime.Ago(Duration distance) ->
+                recordedAt(history, ago(distance, log.clock()).truncatedTo(ChronoUnit.SECONDS), orStart);
+        };
+    }
+
+    private static long recordedAt(History history, Instant time, boolean orStart) {
+        HistoryTimes times = new HistoryTimes(history);
+        long millis = time.toEpochMilli();
+        return switch (times.at(millis).orElse(null)) {
+            case RevisionTimes.Found(long revision) -> revision;
+            case RevisionTimes.Uncertain doubt -> throw uncertain(time, doubt);
+            case null, default -> {
+                if (orStart && history.oldest() == 1 && times.originOf(2).millis() > millis - 1000) {
+                    yield 1;
+                }
+                throw new MissingHistoryException(time.toString(), millis);
+            }
+        };
+    }
+
+    /** Returns null if the time is unknown. */
+    public static @Nullable Instant timeOf(Origin origin) {
+        return origin.millis() == 0 ? null : Instant.ofEpochMilli(origin.millis());
     }
 
     /** Returns the second in which a revision was written; null if that is unknown. */
@@ -111,13 +198,16 @@ public final class PointsInTime {
                         Kind.UNKNOWN,
                         "no revision has a time yet: times start with the first write at feature level "
                                 + FeatureLevel.STAMPS.number() + "; give a revision");
-            case RevisionTimes.Uncertain(long revision, long from, long to) ->
-                throw new TimeException(
-                        Kind.UNKNOWN,
-                        "the state at " + time + " is unknown, because a clock of the cluster was wrong between "
-                                + Instant.ofEpochMilli(from) + " and " + Instant.ofEpochMilli(to)
-                                + " or later; give a revision. The last revision before that period is " + revision);
+            case RevisionTimes.Uncertain doubt -> throw uncertain(time, doubt);
         };
+    }
+
+    private static TimeException uncertain(Instant time, RevisionTimes.Uncertain doubt) {
+        return new TimeException(
+                Kind.UNKNOWN,
+                "the state at " + time + " is unknown, because a clock of the cluster was wrong between "
+                        + Instant.ofEpochMilli(doubt.fromMillis()) + " and " + Instant.ofEpochMilli(doubt.toMillis())
+                        + " or later; give a revision. The last revision before that period is " + doubt.revision());
     }
 
     private static TimeException tooEarly(ReadView view, Instant time, String start) {

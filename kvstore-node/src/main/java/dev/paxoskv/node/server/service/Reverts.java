@@ -10,11 +10,9 @@ import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.Reply;
-import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
 import dev.paxoskv.node.undo.Batches;
 import dev.paxoskv.node.undo.Comparison;
-import dev.paxoskv.node.undo.History;
 import dev.paxoskv.node.undo.PagedRevert;
 import dev.paxoskv.node.undo.Selection;
 import dev.paxoskv.node.undo.Step;
@@ -31,44 +29,36 @@ import org.jspecify.annotations.Nullable;
  * requests, and have only the rights of the client: to read the prefix, and to write the keys that differ.
  */
 public final class Reverts {
-    /** The most keys of each revision that a page compares. */
+    /** The most differences of a page. */
     public static final int MAX_KEYS = 1000;
 
     private final Access access;
     private final PointsInTime points;
+    private final PastReads past;
     /** A revert waits for its writes, and must not delay reads. Only one that runs has a page in memory. */
     private final ReadPool threads = new ReadPool("client-revert-", 2);
 
-    Reverts(Access access, PointsInTime points) {
+    Reverts(Access access, PointsInTime points, PastReads past) {
+        this.past = past;
         this.access = access;
         this.points = points;
     }
 
     /**
-     * Begins a comparison. Fails as {@link PointsInTime#resolve} does, and if the points are in the wrong order.
+     * Begins a comparison. Fails if a point has no revision, or if the points are in the wrong order.
      *
      * @param newer null for the current state
      */
     public CompletableFuture<Comparison> compare(
             RequestContext request, Selection selection, PointInTime older, @Nullable PointInTime newer) {
-        return revision(request, older)
-                .thenCompose(from -> revision(request, newer).thenApply(to -> {
-                    if (selection.oneRevision() && from.equals(to)) {
+        return points.revisionOf(request, older, selection.author() != null)
+                .thenCompose(from -> points.revisionOf(request, newer, false).thenApply(to -> {
+                    if (selection.lastUndone() != Selection.ALL && selection.lastUndone() > to) {
                         throw new StoreException(ErrorCode.FUTURE_REVISION, to);
                     }
-                    if (from > to) {
-                        throw new TimeException(
-                                TimeException.Kind.BACKWARDS,
-                                "the older point is revision " + from + ", which is after the newer one, " + to);
-                    }
+                    PointsInTime.requireOrder(from, to);
                     return Comparison.of(from, to, selection);
                 }));
-    }
-
-    private CompletableFuture<Long> revision(RequestContext request, @Nullable PointInTime point) {
-        return point == null
-                ? access.read(request, Consistency.LINEARIZABLE, ReadView::revision)
-                : points.resolve(request, point, Consistency.LINEARIZABLE).thenApply(PointsInTime.Point::revision);
     }
 
     /**
@@ -80,8 +70,8 @@ public final class Reverts {
     public <T> CompletableFuture<T> diff(
             RequestContext request, Comparison comparison, int limit, Function<Comparison.Page, T> encoder) {
         countAsRead(request, comparison);
-        return access.readLong(request, Consistency.LINEARIZABLE, view -> {
-            Comparison.Page page = comparison.page(history(view), limit);
+        return past.ofValues(request, comparison.older(), history -> {
+            Comparison.Page page = comparison.page(history, limit);
             page.differences().stream()
                     .flatMap(each -> Stream.of(each.before(), each.after()))
                     .filter(Objects::nonNull)
@@ -93,20 +83,17 @@ public final class Reverts {
     /** Executes the next part of a revert. It is safe to repeat a part. */
     public CompletableFuture<PagedRevert.Result> revert(RequestContext request, PagedRevert revert) {
         countAsRead(request, revert.plan()); // until it writes
-        return threads.run(request, () -> {
-            Target target = new Target(request);
-            return revert.next(() -> history(target.view()), MAX_KEYS, target);
-        });
+        return past.explained(past.stateForValues(request, revert.plan().older())
+                .thenCompose(_ -> threads.run(request, () -> {
+                    Target target = new Target(request);
+                    return revert.next(() -> past.history(request, target.view()), MAX_KEYS, target);
+                })));
     }
 
     private void countAsRead(RequestContext request, Comparison comparison) {
         access.counts(
                 request,
                 Range.of(comparison.selection().prefix(), comparison.selection().end()));
-    }
-
-    private static History history(ReadView view) {
-        return new History(view, range -> StoreException.unlessFailed(view.page(range), RangeReply.class));
     }
 
     /** The store for one request. Its calls block. */

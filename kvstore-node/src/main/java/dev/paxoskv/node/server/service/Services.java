@@ -13,9 +13,12 @@ import dev.paxoskv.node.server.replica.lease.LeaseKeeper;
 import dev.paxoskv.node.server.service.audit.AuditLog;
 import dev.paxoskv.node.server.service.auth.Authenticator;
 import dev.paxoskv.node.server.service.members.Membership;
+import dev.paxoskv.node.server.undo.UndoHistory;
 import dev.paxoskv.node.server.watch.Watches;
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The services of a node, which all its ports share. */
 public final class Services implements AutoCloseable {
@@ -36,6 +39,7 @@ public final class Services implements AutoCloseable {
     private final PointsInTime pointsInTime;
     private final LogPages logPages;
     private final Reverts reverts;
+    private final Histories histories;
     private final Overview overview;
     private final Decoding decoding;
 
@@ -47,7 +51,20 @@ public final class Services implements AutoCloseable {
             ClusterAdmin cluster,
             NodeAdmin node,
             Watches watches,
-            LeaseKeeper leases) {}
+            LeaseKeeper leases,
+            Supplier<@Nullable UndoHistory> undo) {
+        /** Creates the parts of a node without an undo history. */
+        public Backend(
+                ReplicatedStore store,
+                SnapshotService snapshots,
+                LogService log,
+                ClusterAdmin cluster,
+                NodeAdmin node,
+                Watches watches,
+                LeaseKeeper leases) {
+            this(store, snapshots, log, cluster, node, watches, leases, () -> null);
+        }
+    }
 
     /** Creates the services of a replica with the default options. */
     public Services(Backend backend, Authenticator authenticator, NodeTls tls, AuditLog audit) {
@@ -67,12 +84,14 @@ public final class Services implements AutoCloseable {
         users = new Users(access, authenticator, tls.identifiesUsers());
         quotas = new Quotas(access);
         following = new Following(access);
-        overview = new Overview(access, backend.cluster(), backend.watches());
-        members = new Members(access, membership);
+        PastReads past = new PastReads(access, backend.undo());
+        overview = new Overview(access, backend.cluster(), backend.watches(), past::reach);
+        members = new Members(access, membership, past);
         classes = new Classes(access);
         fencing = new Fencing(access);
-        pointsInTime = new PointsInTime(access, backend.log());
-        reverts = new Reverts(access, pointsInTime);
+        pointsInTime = new PointsInTime(access, backend.log(), past);
+        reverts = new Reverts(access, pointsInTime, past);
+        histories = new Histories(access, pointsInTime, past);
         decoding = new Decoding(access);
         logPages = new LogPages(access, backend.log());
         maintenance = new Maintenance(access, backend.snapshots(), backend.node(), overview);
@@ -154,6 +173,10 @@ public final class Services implements AutoCloseable {
 
     public Reverts reverts() {
         return reverts;
+    }
+
+    public Histories histories() {
+        return histories;
     }
 
     public Decoding decoding() {

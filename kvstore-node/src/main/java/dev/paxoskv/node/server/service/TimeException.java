@@ -5,9 +5,9 @@ public final class TimeException extends RuntimeException {
 
     /** The reason. */
     public enum Kind {
-        /** The time is before the retained history. */
+        /** The time is before the compacted revision. */
         TOO_EARLY,
-        /** The time is before the first one that was recorded, so a longer retention would not help. */
+        /** The point is before all that was recorded. The message says why. */
         BEFORE_START,
         /** The time has not come yet. */
         FUTURE,

@@ -1,6 +1,8 @@
 package dev.paxoskv.node.tools.undo;
 
 import dev.paxoskv.node.platform.input.PointInTime;
+import dev.paxoskv.node.platform.input.RevisionRange;
+import dev.paxoskv.node.platform.input.Visible;
 import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.KeyRange;
@@ -13,7 +15,9 @@ import dev.paxoskv.node.tools.backup.archive.UnreachablePointException;
 import dev.paxoskv.node.tools.rest.OperationFailure;
 import dev.paxoskv.node.tools.rest.OperationFailure.Kind;
 import dev.paxoskv.node.tools.undo.ClusterKeys.NoHistoryException;
+import dev.paxoskv.node.tools.undo.PastSource.Provenance;
 import dev.paxoskv.node.undo.Difference;
+import dev.paxoskv.node.undo.Origin;
 import dev.paxoskv.node.undo.Selection;
 import java.io.IOException;
 import java.time.Clock;
@@ -59,14 +63,58 @@ abstract sealed class BackupHistory implements PastSource permits ArchiveHistory
     PastState state(@Nullable PointInTime point, boolean isExact, String note) throws IOException {
         PastKeys keys = backup.keysAt(point, Clock.systemUTC(), planning.workDirectory);
         return new PastState(
-                new Provenance(keys.revision(), keys.written(), Author.UNKNOWN, isExact, note),
+                new Provenance(keys.revision(), keys.written().orElse(0), Author.UNKNOWN, isExact, note),
                 (from, to, withValues) -> keys.in(KeyRange.of(from, to), withValues),
+                List.of(),
                 keys::close);
     }
 
-    /** Follows the keys from the point through the changes in the backup, and then through the history of the cluster. */
     @Override
-    public Provenance deletedSince(@Nullable PointInTime point, Selection keys, Consumer<Difference> receiver)
+    public Provenance compare(KeyGoal goal, Consumer<Difference> receiver) throws IOException {
+        Selection keys = goal.keys();
+        Consumer<Difference> withOrigins = withOrigins(goal, receiver);
+        if (keys.isPartial()) {
+            return selectedChanges(goal, withOrigins);
+        }
+        return keys.onlyDeleted()
+                ? deletedSince(goal.point(), keys, withOrigins)
+                : compare(goal.point(), keys, withOrigins);
+    }
+
+    /** Adds to each line that shows it the last change of its key: from the cluster, or else from another pass over the backup. */
+    private Consumer<Difference> withOrigins(KeyGoal goal, Consumer<Difference> receiver) throws IOException {
+        ArchivedOrigins archived = new ArchivedOrigins();
+        PointInTime point = goal.point();
+        if (point != null
+                && isOwn
+                && !goal.keys().isPartial()
+                && planning.wantsOrigin.getAsBoolean()
+                && !planning.cluster.reaches(point)) {
+            try {
+                backup.changes(
+                        goal.keys().prefix(),
+                        Optional.of(point),
+                        Optional.empty(),
+                        Clock.systemUTC(),
+                        planning.workDirectory,
+                        archived);
+            } catch (ArchiveException _) {
+                // the comparison reports what the plan cannot do without
+            }
+        }
+        return each -> {
+            if (each.origin().revision() != 0 || !goal.keys().admits(each) || !planning.wantsOrigin.getAsBoolean()) {
+                receiver.accept(each);
+                return;
+            }
+            Origin known = planning.cluster.lastChange(each);
+            Origin older = known.author().equals(Author.UNKNOWN) ? archived.of(each) : Origin.UNKNOWN;
+            receiver.accept(each.madeBy(older.revision() > 0 && older.revision() >= known.revision() ? older : known));
+        };
+    }
+
+    /** Follows the keys from the point through the changes in the backup, and then through the history of the cluster. */
+    private Provenance deletedSince(@Nullable PointInTime point, Selection keys, Consumer<Difference> receiver)
             throws IOException {
         try (ValueFile values = new ValueFile(planning.workDirectory)) {
             Provenance start = compare(point, keys, each -> {
@@ -89,31 +137,66 @@ abstract sealed class BackupHistory implements PastSource permits ArchiveHistory
     }
 
     /** Damage after the revision hides only later changes, like a gap. */
-    @Override
-    public Provenance changesOf(long revision, Selection keys, Consumer<Difference> receiver) throws IOException {
-        ArchivedRevision changes = new ArchivedRevision(revision, this::doubt);
-        try {
-            readChanges(revision - 1, keys, changes);
-        } catch (DamagedFileException damage) {
-            if (changes.isEmpty()) {
-                throw damage;
+    private Provenance selectedChanges(KeyGoal goal, Consumer<Difference> receiver) throws IOException {
+        Selection keys = goal.keys();
+        RevisionRange revisions = goal.revisions();
+        Provenance start = revisions == null ? provenanceOf(goal.point()) : null;
+        long older = start != null
+                ? start.revision()
+                : Objects.requireNonNull(revisions).first() - 1;
+        String wanted = revisions == null ? "the revisions after " + older : revisions.describe();
+        try (ValueFile values = new ValueFile(planning.workDirectory)) {
+            ArchivedChanges changes = new ArchivedChanges(keys, older, values, this::doubt);
+            try {
+                readChanges(older, keys, changes);
+            } catch (DamagedFileException damage) {
+                if (revisions == null || !changes.isCovered()) {
+                    throw damage;
+                }
+                planning.warn(
+                        damage.getMessage() + "; a key that was written and deleted again from there on is restored");
+                isComplete &= isOwn || !changes.hasDeleted();
             }
-            planning.warn(damage.getMessage() + "; a key that was written and deleted again from there on is restored");
-            isComplete &= isOwn || !changes.hasDeleted();
+            if (!changes.isCovered()) {
+                throw new UnreachablePointException("the " + backup.kind() + " does not have the changes of " + wanted
+                        + " (it begins at " + backup.start() + "); " + backup.end());
+            }
+            if (revisions == null && isOwn) {
+                requireNoneAfter(changes.knownUpTo(), keys);
+            }
+            if (revisions != null && changes.isEmpty()) {
+                throw new ArchiveException("the " + backup.kind() + " has no change of " + keys.describe() + " at "
+                        + wanted + "; 'paxoskv archive log' lists the changes");
+            }
+            if (isOwn && changes.hasDeleted()) {
+                var _ = continueInCluster(changes.knownUpTo(), keys, last -> changes.changedLater(last.key()));
+            }
+            changes.compare(planning.cluster.keys(keys, null), receiver);
+            return start != null
+                    ? new Provenance(older, start.written(), Author.UNKNOWN, isComplete, remark)
+                    : new Provenance(
+                            older + 1, changes.first().millis(), changes.first().author(), isComplete, remark);
         }
-        if (!changes.isCovered()) {
-            throw new UnreachablePointException("the " + backup.kind() + " does not have the changes of revision "
-                    + revision + " (it begins at " + backup.start() + "); " + backup.end());
+    }
+
+    private Provenance provenanceOf(@Nullable PointInTime point) throws IOException {
+        try (PastState then = at(point)) {
+            return then.provenance();
         }
-        if (changes.isEmpty()) {
-            throw new ArchiveException("the " + backup.kind() + " has no change of " + keys.describe() + " at revision "
-                    + revision + "; 'paxoskv archive log' lists the changes");
+    }
+
+    /** The changes of an author after the end of the backup would be missing from the plan. */
+    private void requireNoneAfter(long end, Selection keys) {
+        String later = "the " + backup.kind() + " ends at revision " + end + ", and ";
+        try {
+            var _ = planning.cluster.compare(keys, Long.toString(end), null, _ -> {
+                throw new UnreachablePointException(
+                        later + "that user has made later changes; undo them first, with --since " + end);
+            });
+        } catch (NoHistoryException _) {
+            throw new UnreachablePointException(
+                    later + "the cluster lacks some later changes; name the revisions with --undo FIRST..LAST");
         }
-        if (isOwn && changes.hasDeleted()) {
-            var _ = continueInCluster(changes.knownUpTo(), keys, last -> changes.changedLater(last.key()));
-        }
-        var _ = compare(new PointInTime.Revision(revision - 1), keys, changes.filter(receiver));
-        return new Provenance(revision, changes.millis(), changes.author(), isComplete, remark);
     }
 
     private Provenance compare(@Nullable PointInTime point, Selection keys, Consumer<Difference> receiver)
@@ -139,10 +222,20 @@ abstract sealed class BackupHistory implements PastSource permits ArchiveHistory
                     + oldest + risk);
         }
         try {
-            return planning.cluster.deletedSince(Math.max(end, oldest), keys, deleted);
+            Selection deletions = new Selection(keys.prefix(), keys.oneKey(), true, Selection.ALL, null);
+            return planning.cluster
+                    .compare(deletions, Long.toString(Math.max(end, oldest)), null, each -> {
+                        if (each.isErased()) {
+                            doubt("the last value of " + Visible.stored(each.key())
+                                    + " is erased, so it gets an older one, or stays missing");
+                        } else {
+                            deleted.accept(Objects.requireNonNull(each.before()));
+                        }
+                    })
+                    .revision();
         } catch (NoHistoryException _) { // a retry could lose the same race forever
-            doubt("the cluster has just compacted changes after revision " + end + ", where the " + backup.kind()
-                    + " ends" + risk);
+            doubt("the cluster has just lost changes after revision " + end + ", where the " + backup.kind() + " ends"
+                    + risk);
             return null;
         }
     }

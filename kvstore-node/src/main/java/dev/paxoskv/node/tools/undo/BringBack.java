@@ -1,10 +1,12 @@
 package dev.paxoskv.node.tools.undo;
 
 import dev.paxoskv.node.platform.input.PointInTime;
+import dev.paxoskv.node.platform.input.Visible;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.tools.rest.OperationFailure;
 import dev.paxoskv.node.tools.rest.OperationFailure.Kind;
+import dev.paxoskv.node.tools.undo.Goal.Baseline;
 import dev.paxoskv.node.tools.undo.PastSource.Provenance;
 import dev.paxoskv.node.tools.undo.kubernetes.NamespaceOrCrd;
 import dev.paxoskv.node.tools.undo.kubernetes.Planner;
@@ -48,17 +50,26 @@ public record BringBack(
             Provenance found = then.provenance();
             long revision = found.revision();
             UndoPlan plan = Planner.plan(
-                    target, revision, then.keys(), planning.cluster.state(null), Instant.now(), planning::remember);
+                    target, revision, then.keys(), planning.cluster.state(), Instant.now(), planning::remember);
             String name = point instanceof PointInTime.Time
                     ? point.describe(revision)
                     : "revision " + revision + found.written();
-            return new Result(plan, found.baseline(revision, name));
+            then.erased()
+                    .forEach(key ->
+                            planning.warn("the plan lacks " + Visible.stored(key) + ", whose old value is erased"));
+            Baseline baseline = found.baseline(revision, name);
+            return new Result(
+                    plan,
+                    new Baseline(
+                            revision,
+                            baseline.description(),
+                            baseline.isComplete() && then.erased().isEmpty()));
         }
     }
 
     @Override
     public OperationFailure notInHistory(ClusterKeys cluster, String reason) {
-        return notFound("the history, which begins at revision " + cluster.oldestRevision(target.key())
+        return notFound("the history, which begins at " + cluster.reach(target.key())
                 + ". For an older one, add --archive LOCATION or --snapshot FILE");
     }
 

@@ -1,16 +1,20 @@
 package dev.paxoskv.node.tools.undo;
 
 import dev.paxoskv.node.platform.input.PointInTime;
-import dev.paxoskv.node.statemachine.Author;
+import dev.paxoskv.node.platform.input.RevisionRange;
+import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.tools.undo.ClusterKeys.NoHistoryException;
+import dev.paxoskv.node.tools.undo.PastSource.Provenance;
 import dev.paxoskv.node.tools.undo.kubernetes.Deletions;
 import dev.paxoskv.node.undo.Difference;
-import dev.paxoskv.node.undo.Selection;
+import dev.paxoskv.node.undo.Origin;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The revisions that the cluster has not compacted, as a source of old values. */
+/** The store of the cluster and its undo history, as a source of old values. */
 record ClusterHistory(ClusterKeys cluster) implements PastSource {
 
     @Override
@@ -21,27 +25,26 @@ record ClusterHistory(ClusterKeys cluster) implements PastSource {
     @Override
     public PastState beforeDeletion(BringBack goal) {
         Deletions deletions = new Deletions(goal.target());
-        cluster.versionsOf(
-                goal.target().key(),
-                each -> deletions.changed(
-                        each.modRevision(), each.deleted() ? null : each.value().toByteArray()));
+        cluster.versionsOf(goal.target().key(), each -> {
+            if (!each.erased()) {
+                deletions.changed(
+                        each.modRevision(), each.deleted() ? null : each.value().toByteArray());
+            }
+        });
         long revision = deletions.lastGoodRevision().orElseThrow(() -> new NoHistoryException("no deletion", null));
         return state(revision, BringBack.BEFORE_DELETION);
     }
 
     @Override
-    public Provenance deletedSince(@Nullable PointInTime point, Selection keys, Consumer<Difference> receiver) {
-        Provenance found = provenance(revisionAt(point), Author.UNKNOWN, "");
-        var _ = cluster.deletedSince(
-                found.revision(), keys, last -> receiver.accept(new Difference(last, null, false)));
-        return found;
-    }
-
-    @Override
-    public Provenance changesOf(long revision, Selection keys, Consumer<Difference> receiver) {
-        Provenance found = provenance(revision, cluster.authorOf(revision), "");
-        cluster.changesOf(revision, keys, receiver);
-        return found;
+    public Provenance compare(KeyGoal goal, Consumer<Difference> receiver) {
+        RevisionRange revisions = goal.revisions();
+        long older = cluster.compare(
+                        goal.keys(),
+                        revisions == null ? Objects.requireNonNull(goal.point()).text() : null,
+                        revisions,
+                        receiver)
+                .fromRevision();
+        return provenance(revisions == null ? older : revisions.first(), "");
     }
 
     private long revisionAt(@Nullable PointInTime point) {
@@ -49,10 +52,12 @@ record ClusterHistory(ClusterKeys cluster) implements PastSource {
     }
 
     private PastState state(long revision, String remark) {
-        return new PastState(provenance(revision, Author.UNKNOWN, remark), cluster.state(revision), () -> {});
+        Set<byte[]> erased = new TreeSet<>(Keys.ORDER);
+        return new PastState(provenance(revision, remark), cluster.stateAt(revision, erased::add), erased, () -> {});
     }
 
-    private Provenance provenance(long revision, Author author, String remark) {
-        return new Provenance(revision, cluster.timeOf(revision), author, true, remark);
+    private Provenance provenance(long revision, String remark) {
+        Origin origin = cluster.originOf(revision);
+        return new Provenance(revision, origin.millis(), origin.author(), true, remark);
     }
 }

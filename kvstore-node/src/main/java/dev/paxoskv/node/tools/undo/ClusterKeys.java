@@ -1,8 +1,6 @@
 package dev.paxoskv.node.tools.undo;
 
-import dev.paxoskv.client.DiffOptions;
 import dev.paxoskv.client.Keys;
-import dev.paxoskv.client.Pages;
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.ReadOptions;
 import dev.paxoskv.client.error.UnavailableException;
@@ -12,7 +10,7 @@ import dev.paxoskv.client.internal.http.ClusterCalls;
 import dev.paxoskv.client.internal.http.KeyCalls;
 import dev.paxoskv.client.internal.http.Problem;
 import dev.paxoskv.client.internal.http.RestClient;
-import dev.paxoskv.client.internal.wire.RevisionTime;
+import dev.paxoskv.client.internal.wire.PastKeysPage;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Bytes;
@@ -20,8 +18,10 @@ import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.DiffPage;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.HistoryPage;
+import dev.paxoskv.client.model.RevisionInfo;
 import dev.paxoskv.client.model.TxnResult;
 import dev.paxoskv.node.platform.input.PointInTime;
+import dev.paxoskv.node.platform.input.RevisionRange;
 import dev.paxoskv.node.platform.input.Times;
 import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -30,6 +30,7 @@ import dev.paxoskv.node.tools.rest.BulkWrites;
 import dev.paxoskv.node.tools.undo.kubernetes.KeyReader;
 import dev.paxoskv.node.undo.Batches;
 import dev.paxoskv.node.undo.Difference;
+import dev.paxoskv.node.undo.Origin;
 import dev.paxoskv.node.undo.Selection;
 import dev.paxoskv.node.undo.Step;
 import java.time.Instant;
@@ -38,9 +39,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster as {@code diff} and {@code revert} use it. They need permissions only for the prefix. Used by one thread. */
@@ -79,35 +80,42 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
     long revisionAt(PointInTime point) {
         return point instanceof PointInTime.Revision(long revision)
                 ? revision
-                : history.send(KeyCalls.revision(point.text(), null), RevisionTime.class)
+                : history.send(KeyCalls.revision(point.text(), null), RevisionInfo.class)
                         .revision();
     }
 
-    /** Returns when a revision was written. Empty if the cluster does not know that. */
-    OptionalLong timeOf(long revision) {
-        Instant time = describe(revision).map(RevisionTime::time).orElse(null);
-        return time == null ? OptionalLong.empty() : OptionalLong.of(time.toEpochMilli());
+    /** Whether the history has a point. */
+    boolean reaches(PointInTime point) {
+        return lookUp(KeyCalls.revision(point.text(), null), RevisionInfo.class).isPresent();
     }
 
-    Author authorOf(long revision) {
-        return describe(revision)
-                .map(known -> new Author(known.user(), Objects.equals(known.leaseExpired(), true)))
-                .orElse(Author.UNKNOWN);
+    /** Returns what the cluster knows of a revision. */
+    Origin originOf(long revision) {
+        return origin(
+                lookUp(KeyCalls.revision(revision, null), RevisionInfo.class).orElse(null));
     }
 
-    private Optional<RevisionTime> describe(long revision) {
-        return lookUp(KeyCalls.revision(revision, null), RevisionTime.class);
+    private static Origin origin(@Nullable RevisionInfo known) {
+        return known == null
+                ? Origin.UNKNOWN
+                : origin(known.revision(), known.time(), known.user(), Objects.equals(known.leaseExpired(), true));
     }
 
-    /** Returns the change that made the newer state of a key, if it is known. For a missing key, that is its last deletion. */
-    public Optional<HistoryPage.Version> lastChange(Difference difference) {
+    private static Origin origin(long revision, @Nullable Instant time, @Nullable String user, boolean leaseExpired) {
+        return new Origin(revision, time == null ? 0 : time.toEpochMilli(), new Author(user, leaseExpired));
+    }
+
+    /** Returns the change that made the newer state of a key, as far as it is known. For a missing key, that is its last deletion. */
+    Origin lastChange(Difference difference) {
         KeyValue now = difference.after();
         Call call = KeyCalls.history(Bytes.of(difference.key()))
                 .with("limit", 1)
                 .with("cursor", now == null ? null : Long.toString(now.modRevision()));
         return lookUp(call, HistoryPage.class)
                 .flatMap(page -> page.items().stream().findFirst())
-                .filter(last -> now == null ? last.deleted() : last.modRevision() == now.modRevision());
+                .filter(last -> now == null ? last.deleted() : last.modRevision() == now.modRevision())
+                .map(last -> origin(last.modRevision(), last.time(), last.user(), last.leaseExpired()))
+                .orElse(Origin.UNKNOWN);
     }
 
     /** Asks for a detail that a plan can do without. */
@@ -120,57 +128,94 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
         }
     }
 
-    /** Reports what differs of the keys that a revision changed, or throws a {@link NoHistoryException}. */
-    void changesOf(long revision, Selection selection, Consumer<Difference> receiver) {
-        for (DiffPage.Item item : PaxosKvClient.over(history)
-                .diff(selected(selection), DiffOptions.undo(revision))
-                .items()) {
-            receiver.accept(new Difference(
-                    entry(item.key(), item.before()),
-                    entry(item.key(), item.after()),
-                    Difference.Action.KEEP.text().equals(item.action())));
-        }
-    }
-
     /**
-     * Reports the last state of each key that was deleted after a revision and is still missing, or throws a {@link
-     * NoHistoryException}. Returns the revision at which they are missing.
+     * Reports what differs since a point or a range of revisions, or throws a {@link NoHistoryException}.
+     *
+     * @return the last page, which names the two revisions
      */
-    long deletedSince(long revision, Selection selection, Consumer<KeyValue> receiver) {
-        Pages<DiffPage.Item> items = PaxosKvClient.over(history)
-                .diff(selected(selection), DiffOptions.since(revision).onlyDeleted())
-                .items();
-        items.forEach(item -> receiver.accept(Objects.requireNonNull(entry(item.key(), item.before()))));
-        return items.revision();
+    DiffPage compare(
+            Selection keys, @Nullable String from, @Nullable RevisionRange undo, Consumer<Difference> receiver) {
+        Bytes start = Bytes.of(keys.prefix());
+        Call call = KeyCalls.select(
+                KeyCalls.diff(from, undo == null ? null : undo.text(), keys.author(), keys.onlyDeleted()),
+                keys.oneKey() ? start : null,
+                keys.oneKey() ? null : start,
+                null,
+                null);
+        DiffPage page = null;
+        do {
+            page = history.send(call.with("cursor", page == null ? null : page.cursor()), DiffPage.class);
+            for (DiffPage.Item item : page.items()) {
+                receiver.accept(new Difference(
+                        entry(item.key(), item.before()),
+                        entry(item.key(), item.after()),
+                        Difference.Action.KEEP.text().equals(item.action()),
+                        Difference.Action.ERASED.text().equals(item.action()),
+                        origin(item.lastChange())));
+            }
+        } while (page.cursor() != null);
+        return page;
     }
 
-    /** Returns the oldest revision that can be read. The history of a key tells it without further permissions. */
+    /** Returns the oldest revision that an undo can reach. The history of a key tells it without further permissions. */
     long oldestRevision(byte[] key) {
-        return Math.max(1, lastVersion(key).compactRevision());
+        HistoryPage page = lastVersion(key);
+        return page.oldestRevision() != 0 ? page.oldestRevision() : Math.max(1, page.compactRevision());
     }
 
     /** Says how far back the history goes. */
     String reach(byte[] key) {
         long oldest = oldestRevision(key);
-        OptionalLong written = timeOf(oldest);
-        return "revision " + oldest + (written.isPresent() ? ", written at " + Times.withAge(written.getAsLong()) : "");
+        long written = originOf(oldest).millis();
+        return "revision " + oldest + (written != 0 ? ", written at " + Times.withAge(written) : "");
     }
 
     private HistoryPage lastVersion(byte[] key) {
         return client.send(KeyCalls.history(Bytes.of(key)).with("limit", 1), HistoryPage.class);
     }
 
-    /** Returns the selected keys of a {@linkplain #state state} in their order. */
+    /** Returns the selected keys in their order, as they are now or at a revision. */
     Iterator<KeyValue> keys(Selection selection, @Nullable Long revision) {
-        return state(revision).range(selection.start(), selection.end(), true);
+        return (revision == null ? state() : stateAt(revision, _ -> {}))
+                .range(selection.start(), selection.end(), true);
     }
 
     /**
-     * Returns a state. Its reads can throw a {@link NoHistoryException}.
+     * Returns an old state. Its reads can throw a {@link NoHistoryException}.
      *
-     * @param revision null for the current one
+     * @param erased receives the keys that a read of values leaves out
      */
-    KeyReader state(@Nullable Long revision) {
+    KeyReader stateAt(long revision, Consumer<byte[]> erased) {
+        return (from, to, withValues) -> {
+            Call call = KeyCalls.keysOnly(
+                            KeyCalls.select(
+                                    KeyCalls.PAST_KEYS,
+                                    null,
+                                    null,
+                                    Bytes.of(from),
+                                    KeyRange.of(from, to).to() == null ? null : Bytes.of(to)),
+                            !withValues)
+                    .with("revision", revision)
+                    .with("limit", withValues ? null : NAMES_AT_ONCE);
+            Stream<PastKeysPage> pages = Stream.iterate(
+                    history.send(call, PastKeysPage.class),
+                    Objects::nonNull,
+                    page -> page.cursor() == null
+                            ? null
+                            : history.send(call.with("cursor", page.cursor()), PastKeysPage.class));
+            return pages.<KeyValue>mapMulti((page, keys) -> page.items().forEach(item -> {
+                        if (item.erased() && withValues) {
+                            erased.accept(item.entry().key().toByteArray());
+                        } else {
+                            keys.accept(entry(item.entry()));
+                        }
+                    }))
+                    .iterator();
+        };
+    }
+
+    /** Returns the current state. Each read sees a revision of its own. */
+    KeyReader state() {
         return new KeyReader() {
             @Override
             public Iterator<KeyValue> range(byte[] from, byte[] to, boolean withValues) {
@@ -181,9 +226,7 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
                 ReadOptions options = withValues
                         ? new ReadOptions()
                         : new ReadOptions().keysOnly().pageSize(NAMES_AT_ONCE);
-                return PaxosKvClient.over(history)
-                        .list(keys, revision == null ? options : options.revision(revision))
-                        .stream()
+                return PaxosKvClient.over(history).list(keys, options).stream()
                         .map(ClusterKeys::entry)
                         .iterator();
             }
@@ -203,11 +246,6 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
             page.items().forEach(receiver);
             cursor = page.cursor();
         } while (cursor != null);
-    }
-
-    private static Keys selected(Selection selection) {
-        Bytes start = Bytes.of(selection.prefix());
-        return selection.oneKey() ? Keys.of(start) : Keys.prefix(start);
     }
 
     private static void requireHistory(Answer answer) {

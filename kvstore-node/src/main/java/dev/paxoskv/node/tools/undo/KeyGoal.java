@@ -1,109 +1,108 @@
 package dev.paxoskv.node.tools.undo;
 
 import dev.paxoskv.node.platform.input.PointInTime;
+import dev.paxoskv.node.platform.input.RevisionRange;
 import dev.paxoskv.node.platform.input.Visible;
-import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.tools.rest.OperationFailure;
 import dev.paxoskv.node.tools.rest.OperationFailure.Kind;
-import dev.paxoskv.node.tools.undo.ClusterKeys.NoHistoryException;
+import dev.paxoskv.node.tools.undo.Goal.Baseline;
 import dev.paxoskv.node.tools.undo.PastSource.Provenance;
-import dev.paxoskv.node.undo.Difference;
 import dev.paxoskv.node.undo.Selection;
 import java.io.IOException;
-import java.util.Iterator;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A goal for plain keys. Its plan consists of the differences that it reports, in key order. */
 public sealed interface KeyGoal extends Goal<Goal.Baseline> {
     Selection keys();
 
-    /** Undoes all changes after a point. */
+    /** The revisions to undo; null for all after the point. */
+    default @Nullable RevisionRange revisions() {
+        return null;
+    }
+
+    /** Undoes the selected changes after a point: all of them, the deletions, or those of an author. */
     record BackTo(Selection keys, @Nullable PointInTime point) implements KeyGoal {
         @Override
         public Baseline planFrom(PastSource source, Planning planning) throws IOException {
-            try (PastSource.PastState then = source.at(point)) {
-                Iterator<KeyValue> older = then.keys().range(keys.start(), keys.end(), true);
-                Iterator<KeyValue> current = planning.cluster.keys(keys, null);
-                if (!older.hasNext() && !current.hasNext()) {
-                    planning.warn("neither that state nor the current one has " + keys.describe() + advice(keys));
-                }
-                Difference.between(older, current, planning::report);
-                return baseline(point, then.provenance());
-            }
-        }
-    }
-
-    /** Restores the keys that were deleted after a point and are still missing, with their last values. */
-    record Undelete(Selection keys, @Nullable PointInTime point) implements KeyGoal {
-        @Override
-        public Baseline planFrom(PastSource source, Planning planning) throws IOException {
-            Provenance found = source.deletedSince(point, keys, planning.reporting(keys));
+            Provenance found = source.compare(this, planning.reporting(keys));
             if (!planning.hasReported()) {
-                planning.warn("there is no deletion of " + keys.describe() + " to undo" + advice(keys));
+                warnOfNothing(planning);
             }
-            return baseline(point, found);
+            long revision = found.revision();
+            return found.baseline(
+                    revision,
+                    point instanceof PointInTime.Time
+                            ? point.describe(revision)
+                            : "revision " + revision + when(found));
+        }
+
+        private void warnOfNothing(Planning planning) {
+            String advice = "; check the spelling and the point" + (keys.oneKey() ? ", or use --prefix" : "");
+            if (keys.isPartial() || keys.onlyDeleted()) {
+                planning.warn("there is no " + (keys.onlyDeleted() ? "deletion" : "change") + " of " + keys.describe()
+                        + byAuthor(keys) + " to undo" + advice);
+            } else if (!planning.cluster
+                    .state()
+                    .range(keys.start(), keys.end(), false)
+                    .hasNext()) {
+                planning.warn("neither that state nor the current one has " + keys.describe() + advice);
+            }
+        }
+
+        @Override
+        public String title(Baseline baseline) {
+            return (keys.isPartial() ? "undo the changes" + byAuthor(keys) + " after" : "back to") + " revision "
+                    + baseline.revision();
         }
     }
 
-    /** Undoes the changes of one revision, and keeps later ones. */
-    record UndoRevision(Selection keys, long revision) implements KeyGoal {
+    /** Undoes the changes of some revisions, and keeps later ones. */
+    record UndoRevisions(Selection keys, RevisionRange revisions) implements KeyGoal {
         @Override
         public PointInTime point() {
-            return new PointInTime.Revision(revision - 1);
+            return new PointInTime.Revision(revisions.first() - 1);
         }
 
         @Override
         public Baseline planFrom(PastSource source, Planning planning) throws IOException {
-            Provenance found = source.changesOf(revision, keys, planning.reporting(keys));
+            Provenance found = source.compare(this, planning.reporting(keys));
+            boolean isOne = revisions.first() == revisions.last();
             if (!planning.hasReported()) {
-                planning.warn("revision " + revision + " has no selected change of " + keys.describe()
-                        + ", or is already undone");
+                planning.warn(revisions.describe() + (isOne ? " has" : " have") + " no selected change of "
+                        + keys.describe() + byAuthor(keys) + (isOne ? ", or is" : ", or are") + " already undone");
             }
             String user = found.author().user();
             String author = user != null
                     ? ", made by the user " + Visible.stored(user)
                     : found.author().leaseExpired() ? ", made by the expiry of a lease" : "";
-            return found.baseline(revision - 1, "the state before revision " + revision + when(found) + author);
+            return found.baseline(
+                    revisions.first() - 1, "the state before revision " + revisions.first() + when(found) + author);
         }
 
         @Override
         public String title(Baseline baseline) {
-            return "undo revision " + revision;
+            return "undo " + revisions.describe() + byAuthor(keys);
         }
     }
 
     /** Begins the summary of the plan. */
-    default String title(Baseline baseline) {
-        return "back to revision " + baseline.revision();
-    }
+    String title(Baseline baseline);
 
     @Override
     default KeyRange range() {
-        return KeyRange.of(keys().start(), keys().end());
+        return keys().range();
     }
 
     @Override
     default OperationFailure notInHistory(ClusterKeys cluster, String reason) {
-        PointInTime point = Objects.requireNonNull(point(), "only a backup supplies a point");
-        String problem;
-        try {
-            problem = "revision " + cluster.revisionAt(point) + " is compacted";
-        } catch (NoHistoryException _) {
-            if (cluster.oldestRevision(keys().start()) == 1) {
-                return new OperationFailure(
-                        Kind.FAILED, reason + ". Choose a later time, or a revision; revision 1 is the empty store");
-            }
-            problem = point.text() + " is before the history";
-        }
         return new OperationFailure(
                 Kind.FAILED,
-                problem + ": the cluster reaches back to " + cluster.reach(keys().start())
-                        + ". Add --archive LOCATION to read it from the archive that 'paxoskv archive run' writes, or "
-                        + BackupHistory.OLDER_SNAPSHOT + ", or choose a later point."
-                        + " To keep more history from now on, raise compaction.retention and"
-                        + " compaction.max-revisions on all members");
+                cluster.oldestRevision(keys().start()) == 1
+                        ? reason + ". Choose a later time, or a revision; revision 1 is the empty store"
+                        : reason
+                                + ". Add --archive LOCATION to read the point from the archive that 'paxoskv archive run' writes, or "
+                                + BackupHistory.OLDER_SNAPSHOT + ", or choose a later point");
     }
 
     @Override
@@ -112,18 +111,12 @@ public sealed interface KeyGoal extends Goal<Goal.Baseline> {
                 + " --only-deleted then selects only the missing keys";
     }
 
-    private static Baseline baseline(@Nullable PointInTime point, Provenance found) {
-        long revision = found.revision();
-        return found.baseline(
-                revision,
-                point instanceof PointInTime.Time ? point.describe(revision) : "revision " + revision + when(found));
+    private static String byAuthor(Selection keys) {
+        String user = keys.author();
+        return user == null ? "" : " by the user " + Visible.stored(user);
     }
 
     private static String when(Provenance found) {
         return found.written().isEmpty() ? ", whose time is unknown" : found.written();
-    }
-
-    private static String advice(Selection keys) {
-        return "; check the spelling and the point" + (keys.oneKey() ? ", or use --prefix" : "");
     }
 }

@@ -53,7 +53,7 @@ public final class KubernetesWrites implements Batches.Store {
         long start = System.nanoTime();
         long created = checkTarget();
         Hazards hazards =
-                known == null || known.isSpent() || isStalled(start) ? new Hazards(target, client.state(null)) : known;
+                known == null || known.isSpent() || isStalled(start) ? new Hazards(target, client.state()) : known;
         known = null;
         steps.forEach(step -> hazards.check(step.key(), Objects.requireNonNull(step.value())));
         start = System.nanoTime();

@@ -38,9 +38,9 @@ final class LastValues implements ChangeLog.Reader {
     }
 
     @Override
-    public void deleting(byte[] key, Supplier<Optional<Version>> last) {
-        if (afterGap) { // which may hide its last write
-            last.get().ifPresent(version -> add(key, version));
+    public void replacing(ChangeLog.Change change, Supplier<Optional<Version>> previous) {
+        if (afterGap && change.version().isTombstone()) { // the gap may hide its last write
+            previous.get().ifPresent(version -> add(change.key(), version));
         }
     }
 

@@ -6,9 +6,8 @@ import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.tools.backup.archive.ArchiveException;
 import dev.paxoskv.node.tools.undo.kubernetes.KeyReader;
 import dev.paxoskv.node.undo.Difference;
-import dev.paxoskv.node.undo.Selection;
 import java.io.IOException;
-import java.util.OptionalLong;
+import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +32,19 @@ public interface PastSource {
     /** Returns the last state that it has from before the deletion of a namespace or CRD. */
     PastState beforeDeletion(BringBack goal) throws IOException;
 
-    /** Compares the last value of each key that has existed since a point with the current one, at least for the missing keys. */
-    Provenance deletedSince(@Nullable PointInTime point, Selection keys, Consumer<Difference> receiver)
-            throws IOException;
+    /**
+     * Reports the keys that differ, in their order, at least those of the selected kind. The result describes the older state, or
+     * the first of the goal's revisions.
+     */
+    Provenance compare(KeyGoal goal, Consumer<Difference> receiver) throws IOException;
 
-    /** Reports what differs of the keys that a revision has changed. The result describes that revision. */
-    Provenance changesOf(long revision, Selection keys, Consumer<Difference> receiver) throws IOException;
-
-    /** Old keys, which can be read until this is closed. */
-    record PastState(Provenance provenance, KeyReader keys, Runnable release) implements AutoCloseable {
+    /**
+     * Old keys, which can be read until this is closed.
+     *
+     * @param erased gets the keys that a read has left out, because their values are erased
+     */
+    record PastState(Provenance provenance, KeyReader keys, Collection<byte[]> erased, Runnable release)
+            implements AutoCloseable {
         @Override
         public void close() {
             release.run();
@@ -56,13 +59,8 @@ public interface PastSource {
      * @param remark follows the description of the state
      */
     record Provenance(long revision, String written, Author author, boolean isComplete, String remark) {
-        Provenance(long revision, OptionalLong millis, Author author, boolean isComplete, String remark) {
-            this(
-                    revision,
-                    millis.isPresent() ? ", written at " + Times.withAge(millis.getAsLong()) : "",
-                    author,
-                    isComplete,
-                    remark);
+        Provenance(long revision, long millis, Author author, boolean isComplete, String remark) {
+            this(revision, millis != 0 ? ", written at " + Times.withAge(millis) : "", author, isComplete, remark);
         }
 
         Goal.Baseline baseline(long backTo, String name) {

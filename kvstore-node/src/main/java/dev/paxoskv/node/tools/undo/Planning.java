@@ -4,6 +4,7 @@ import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.undo.Difference;
 import dev.paxoskv.node.undo.Selection;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** What a goal and its sources share while they make one plan. Used by one thread. */
@@ -12,9 +13,19 @@ public final class Planning {
     final Consumer<String> progress;
     final Path workDirectory;
     private final Consumer<Difference> receiver;
+
+    /** Whether the next line of the plan shows its origin, which costs a request if the source is a backup. */
+    final BooleanSupplier wantsOrigin;
+
     private boolean hasReported;
 
-    public Planning(ClusterKeys cluster, Consumer<String> progress, Path workDirectory, Consumer<Difference> receiver) {
+    public Planning(
+            ClusterKeys cluster,
+            Consumer<String> progress,
+            Path workDirectory,
+            Consumer<Difference> receiver,
+            BooleanSupplier wantsOrigin) {
+        this.wantsOrigin = wantsOrigin;
         this.cluster = cluster;
         this.progress = progress;
         this.workDirectory = workDirectory;
@@ -42,7 +53,7 @@ public final class Planning {
 
     /** Passes on the old value of a key that the plan may restore. Another source can still replace it. */
     void remember(KeyValue old) {
-        receiver.accept(new Difference(old, null, false));
+        receiver.accept(new Difference(old, null));
     }
 
     void warn(String text) {

@@ -74,7 +74,11 @@ public final class ValueFile implements Closeable {
 
     /** Returns the value of a key that was added. */
     public byte[] valueOf(byte[] key) {
-        return read(key, Objects.requireNonNull(places.get(key))).value();
+        return entryOf(key).value();
+    }
+
+    KeyValue entryOf(byte[] key) {
+        return read(key, Objects.requireNonNull(places.get(key)));
     }
 
     /** Returns all keys in their order. */

@@ -20,6 +20,7 @@ import dev.paxoskv.node.server.replica.ReplicaOptions;
 import dev.paxoskv.node.server.replica.peers.PeerReports;
 import dev.paxoskv.node.server.replica.request.Limit;
 import dev.paxoskv.node.server.service.metrics.RequestMetrics;
+import dev.paxoskv.node.server.undo.Reach;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -57,7 +58,8 @@ class OverviewTest {
                     new Levels(() -> CompletableFuture.completedFuture(true)),
                     false),
             cluster,
-            ownStore.watches());
+            ownStore.watches(),
+            Reach::ofStore);
     private final Services peer = LocalServices.of(peerStore);
 
     @BeforeEach

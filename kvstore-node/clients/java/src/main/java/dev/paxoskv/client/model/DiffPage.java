@@ -27,16 +27,18 @@ public record DiffPage(
      *
      * @param change {@code "created"}, {@code "changed"} or {@code "deleted"}
      * @param action what a revert does: {@code restore}, {@code reset}, {@code delete}, {@code skip} because of a
-     *     lease, or {@code keep} because of a later write
+     *     lease, {@code keep} because of a later write, or {@code erased} because a value is erased, and empty here
      * @param before null if the key was created
      * @param after null if the key was deleted
+     * @param lastChange the last write or deletion of the key
      */
     public record Item(
             String change,
             @Nullable String action,
             Bytes key,
             @Nullable State before,
-            @Nullable State after) {}
+            @Nullable State after,
+            @Nullable RevisionInfo lastChange) {}
 
     /** A key at one of the two revisions, with the fields of an {@link Entry}. */
     public record State(

@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
  * A page of the versions of a key, the newest first.
  *
  * @param revision the revision of the store
- * @param compactRevision older revisions were compacted
+ * @param compactRevision reads and watches cannot use older revisions
+ * @param oldestRevision all changes after this revision are known
  * @param cursor requests the next page; null on the last one
  */
 public record HistoryPage(
         long revision,
         long compactRevision,
+        long oldestRevision,
         List<Version> items,
         @Nullable String cursor) {
     /**
@@ -23,6 +25,7 @@ public record HistoryPage(
      * @param time null if the store does not know it
      * @param user who made the change; null if the store does not know it, or the client may not
      * @param leaseExpired whether the store knows that the expiry of a lease deleted the key
+     * @param erased whether the value is erased, and therefore empty here
      */
     public record Version(
             Bytes value,
@@ -33,7 +36,8 @@ public record HistoryPage(
             boolean deleted,
             @Nullable Instant time,
             @Nullable String user,
-            boolean leaseExpired) {
+            boolean leaseExpired,
+            boolean erased) {
 
         /** Creates a version whose author is unknown. */
         public Version(
@@ -44,7 +48,7 @@ public record HistoryPage(
                 @Nullable String lease,
                 boolean deleted,
                 @Nullable Instant time) {
-            this(value, createRevision, modRevision, version, lease, deleted, time, null, false);
+            this(value, createRevision, modRevision, version, lease, deleted, time, null, false, false);
         }
     }
 }

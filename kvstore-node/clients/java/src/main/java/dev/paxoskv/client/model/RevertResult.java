@@ -22,7 +22,7 @@ public record RevertResult(
     /**
      * A key that stays as it is.
      *
-     * @param reason {@code changed} after the diff, or {@code too_large}
+     * @param reason {@code changed} after the diff, {@code too_large} or {@code erased}
      */
     public record Left(Bytes key, String reason) {}
 }

@@ -57,6 +57,15 @@ public interface StateStore extends StateView {
      */
     StateView publish(long compactRevision);
 
+    /**
+     * The same, but the view can also read from an older revision on. The changes in between do not count as data.
+     *
+     * @param keptRevision at most the compacted one, and not below that of an earlier view
+     */
+    default StateView publish(long compactRevision, long keptRevision) {
+        return publish(keptRevision);
+    }
+
     /** Returns a view of the current state that does not expire until it is closed. Until then, compaction cannot free space. */
     PinnedView pin();
 

@@ -2,6 +2,7 @@ package dev.paxoskv.node.data.storage.mvstore;
 
 import dev.paxoskv.node.data.storage.HistoryFile;
 import dev.paxoskv.node.data.storage.NewVolume;
+import dev.paxoskv.node.data.storage.NodeStorage;
 import dev.paxoskv.node.data.storage.StorageException;
 import dev.paxoskv.node.data.storage.StorageOptions;
 import dev.paxoskv.node.data.storage.mvstore.chunk.NewestChunk;
@@ -23,14 +24,15 @@ import java.util.concurrent.TimeUnit;
 
 /** Opens and formats data directories. Their files: the store file, {@link NewestChunk}, journal files, {@code LOCK}. */
 final class DataDirectory {
-    /** Files that a start leaves if it ends before the store file exists. */
+    /** Files that a start leaves if it ends before the store file exists, and the undo history, which a node can do without. */
     private static final Set<String> HARMLESS = Set.of(
             DirectoryLock.FILE_NAME,
             StoreFile.NEW,
             SpaceReserve.FILE,
             SpaceReserve.NEW,
             HistoryFile.NAME,
-            HistoryFile.NEW);
+            HistoryFile.NEW,
+            NodeStorage.UNDO_DIRECTORY);
 
     /** Files that a killed node may leave incomplete. Only a directory of an earlier release can have the second. */
     private static final Set<String> INCOMPLETE = Set.of(Segment.NEW, "incoming.snapshot");

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.data.storage.mvstore;
 
 import dev.paxoskv.node.data.storage.HeldDirectory;
+import dev.paxoskv.node.data.storage.HeldDirectory.Content;
 import dev.paxoskv.node.data.storage.HistoryFile;
 import dev.paxoskv.node.data.storage.NodeStorage;
 import dev.paxoskv.node.data.storage.OfflineLog;
@@ -148,7 +149,8 @@ final class HeldMvDirectory implements HeldDirectory {
                 .list().stream()
                         .filter(name -> name.startsWith(JOURNAL)
                                 || name.equals(NewestChunk.FILE)
-                                || name.equals(HistoryFile.NAME))
+                                || name.equals(HistoryFile.NAME)
+                                || name.equals(NodeStorage.UNDO_DIRECTORY))
                         .toList();
     }
 

@@ -55,6 +55,10 @@ public final class VersionStore implements StateStore {
     /** The horizon of the last checkpoint: after a crash, later commands are applied again and read the same versions. */
     private long savedHorizon;
 
+    /** The last change of the compacted revision. It is beyond the horizon while changes are kept for the undo history. */
+    private long compactedChange;
+
+    private long compactedRevision;
     private long markedChange;
 
     /**
@@ -222,7 +226,7 @@ public final class VersionStore implements StateStore {
         long stored = blocks.directory().contentBytes() + blocks.openUsage().liveBytes();
         long old = index.versionCount() - index.size();
         // Compacted versions stay for a while. Each later change keeps at most two: itself, and the one before it.
-        long readable = Math.min(old, 2 * (lastChange - horizon / 2));
+        long readable = Math.min(old, 2 * (lastChange - compactedChange));
         historyBytes = old == 0 ? 0 : (long) (Math.max(0, stored - currentBytes) * ((double) readable / old));
     }
 
@@ -243,11 +247,20 @@ public final class VersionStore implements StateStore {
 
     @Override
     public StateView publish(long compactRevision) {
-        if (compactRevision > horizonRevision) {
-            horizonRevision = compactRevision;
-            long last = blocks.lastChangeByHead(compactRevision);
+        return publish(compactRevision, compactRevision);
+    }
+
+    @Override
+    public StateView publish(long compactRevision, long keptRevision) {
+        if (compactRevision > compactedRevision) {
+            compactedRevision = compactRevision;
+            compactedChange = blocks.lastChangeByHead(compactRevision);
+        }
+        if (keptRevision > horizonRevision) {
+            horizonRevision = keptRevision;
+            long last = blocks.lastChangeByHead(keptRevision);
             assert last <= lastChange : "compacted up to change " + last + " of " + lastChange;
-            horizon = Compaction.limit(last, last > 0 && last == blocks.lastChangeByHead(compactRevision - 1));
+            horizon = Compaction.limit(last, last > 0 && last == blocks.lastChangeByHead(keptRevision - 1));
         }
         StateView view = new PublishedView(views.publish(horizon));
         measure();

@@ -55,6 +55,7 @@ public final class SpaceQuota implements SpaceExchange {
     private boolean missesData;
     private volatile boolean lacksMemory;
     private volatile RequestSize largestRequest = RequestSize.DEFAULT;
+    private volatile Expendable expendable = Expendable.NONE;
 
     /**
      * Creates a guard without measurements, which reports that there is space.
@@ -72,6 +73,11 @@ public final class SpaceQuota implements SpaceExchange {
         this.nanoTime = nanoTime;
         this.others = new PeerSpaceReports(nanoTime);
         this.memory = new DataMemory(0, 0, limits.memoryBytes());
+    }
+
+    /** Sets the files that give way to the data. */
+    public void shareWith(Expendable files) {
+        expendable = files;
     }
 
     /** Decides on a write that adds data. */
@@ -188,7 +194,10 @@ public final class SpaceQuota implements SpaceExchange {
             return; // a storage engine without a volume
         }
         others.retain(members);
-        Room room = Room.of(usage, storedBytes, limits, storage.deletionBytes());
+        long free = usage.free() + expendable.bytes();
+        Room room = Room.of(
+                new Usage(free, usage.reusable(), usage.reserve()), storedBytes, limits, storage.deletionBytes());
+        expendable.yieldTo(free + usage.reserve() - room.reserve());
         boolean full = storage.isWaiting() || lacksMemory || isFull(room);
         if (full && status.state() == State.OK) {
             fullSince = nanoTime.getAsLong();

@@ -176,7 +176,7 @@ public final class Archive implements Backup {
         ReplayPoint target = find(points, point);
         Replay state = checked(replay(target, workDirectory), points, target);
         return new PastKeys(
-                state.view(), Math.min(target.revision(), state.view().revision()), state::close);
+                state.view(), Math.min(target.revision(), state.view().revision()), state.millisOfStop(), state::close);
     }
 
     private ReplayPoint find(Points points, PointInTime point) throws IOException {

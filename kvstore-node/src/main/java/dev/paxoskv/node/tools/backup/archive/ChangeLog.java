@@ -60,8 +60,8 @@ public final class ChangeLog {
         /** Returns whether it wants more. */
         boolean changed(Change change);
 
-        /** Precedes the change that deletes a key. During this call, the supplier reads the last version of the key. */
-        default void deleting(byte[] key, Supplier<Optional<Version>> last) {}
+        /** Precedes each call of {@link #changed}. During this call, the supplier reads the version that the change replaces. */
+        default void replacing(Change change, Supplier<Optional<Version>> previous) {}
 
         /** All changes up to this revision were reported, except those in gaps. */
         default void reached(long revision) {}
@@ -166,12 +166,13 @@ public final class ChangeLog {
             empty = false;
             byte[] key = changes.key();
             boolean wanted = Arrays.equals(key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length);
-            if (wanted && changes.info().version() == 0) {
-                reader.deleting(key, () -> replay.before(key, changes.info().modRevision()));
-            }
-            if (wanted
-                    && !reader.changed(new Change(replay.millis(), user, request(operation), key, changes.version()))) {
-                return false;
+            if (wanted) {
+                Change change = new Change(replay.millis(), user, request(operation), key, changes.version());
+                reader.replacing(
+                        change, () -> replay.before(key, change.version().modRevision()));
+                if (!reader.changed(change)) {
+                    return false;
+                }
             }
         }
         reader.reached(Math.min(revision, lastRevision));

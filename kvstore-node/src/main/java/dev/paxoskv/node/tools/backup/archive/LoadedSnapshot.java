@@ -232,13 +232,12 @@ public final class LoadedSnapshot implements Backup, AutoCloseable {
                 continue;
             }
             Version version = changes.version();
-            if (version.isTombstone()) {
-                reader.deleting(
-                        key,
-                        () -> Optional.ofNullable(
-                                state.at(version.modRevision() - 1).get(key)));
-            }
-            if (!reader.changed(change(key, version))) {
+            ChangeLog.Change change = change(key, version);
+            reader.replacing(
+                    change,
+                    () -> Optional.ofNullable(
+                            state.at(version.modRevision() - 1).get(key)));
+            if (!reader.changed(change)) {
                 return false;
             }
         }

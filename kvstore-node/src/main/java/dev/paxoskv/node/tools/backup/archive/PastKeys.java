@@ -20,9 +20,16 @@ public final class PastKeys implements AutoCloseable {
 
     private final ReadView view;
     private final long revision;
+    private final long millis;
     private final Runnable release;
 
     PastKeys(ReadView view, long revision, Runnable release) {
+        this(view, revision, 0, release);
+    }
+
+    /** @param millis the time of the revision, for a view that ends before the revision is dated; else 0 */
+    PastKeys(ReadView view, long revision, long millis, Runnable release) {
+        this.millis = millis;
         this.view = view;
         this.revision = revision;
         this.release = release;
@@ -34,7 +41,8 @@ public final class PastKeys implements AutoCloseable {
 
     /** Returns the second in which the revision was written; empty if that is unknown. */
     public OptionalLong written() {
-        return view.times().timeOf(revision);
+        OptionalLong dated = view.times().timeOf(revision);
+        return dated.isPresent() || millis == 0 ? dated : OptionalLong.of(millis / 1000 * 1000);
     }
 
     /** Returns the keys of a range in their order, with one page in memory. */

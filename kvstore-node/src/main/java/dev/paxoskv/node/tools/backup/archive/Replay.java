@@ -128,6 +128,11 @@ public final class Replay implements AutoCloseable {
         return new Place(applied, commandsOfSlot - 1);
     }
 
+    /** The time of the command at which an observer ended the replay; 0 if none did. */
+    long millisOfStop() {
+        return stoppedAt == null ? 0 : stoppedAt.millis();
+    }
+
     /** The command at which an observer ended the replay. */
     Step lastStep() {
         return Objects.requireNonNull(stoppedAt);

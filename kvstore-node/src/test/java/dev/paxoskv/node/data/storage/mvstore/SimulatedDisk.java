@@ -36,21 +36,21 @@ import org.jspecify.annotations.Nullable;
  *       but the blocks count as clean. A later sync skips them unless they are written again.
  * </ul>
  */
-final class SimulatedDisk implements Disk {
+public final class SimulatedDisk implements Disk {
     static final int BLOCK_BYTES = 4096;
 
     /** The probabilities that a power loss undoes an unsynced block: low, even and high. */
     private static final double[] CHANCES_OF_LOSS = {0.05, 0.5, 0.95};
 
     /** Called before each change. Can delay or fail it. */
-    interface Hook {
+    public interface Hook {
         void before(Operation operation, String file) throws IOException;
 
         /** Called before each read. */
         default void beforeRead(String file) throws IOException {}
     }
 
-    enum Operation {
+    public enum Operation {
         WRITE,
         FORCE,
         TRUNCATE,
@@ -72,12 +72,12 @@ final class SimulatedDisk implements Disk {
         lies = files;
     }
 
-    void setHook(Hook hook) {
+    public void setHook(Hook hook) {
         this.hook = hook;
     }
 
     /** Returns a disk that a power loss could leave now. */
-    synchronized SimulatedDisk afterPowerLoss(RandomGenerator random) {
+    public synchronized SimulatedDisk afterPowerLoss(RandomGenerator random) {
         int survivors = random.nextInt(unsyncedNames.size() + 1);
         Map<String, Inode> surviving = new TreeMap<>(durableNames);
         unsyncedNames.subList(0, survivors).forEach(change -> change.applyTo(surviving));
@@ -87,7 +87,7 @@ final class SimulatedDisk implements Disk {
     }
 
     /** Returns the disk that the next process finds after a kill now. Syncs that do nothing still do nothing. */
-    synchronized SimulatedDisk afterKill() {
+    public synchronized SimulatedDisk afterKill() {
         SimulatedDisk next = new SimulatedDisk();
         Map<Inode, Inode> copies = new HashMap<>();
         UnaryOperator<Inode> copy = inode -> copies.computeIfAbsent(inode, Inode::copyWithCache);
@@ -107,7 +107,7 @@ final class SimulatedDisk implements Disk {
     }
 
     /** Flips bits of one byte. */
-    synchronized void damage(String name, long position) {
+    public synchronized void damage(String name, long position) {
         Inode inode = inode(name);
         inode.current[(int) position] ^= 0x55;
         inode.settle();
@@ -125,7 +125,7 @@ final class SimulatedDisk implements Disk {
         inode.settle();
     }
 
-    synchronized byte[] content(String name) {
+    public synchronized byte[] content(String name) {
         Inode inode = inode(name);
         return Arrays.copyOf(inode.current, inode.size);
     }
@@ -247,7 +247,7 @@ final class SimulatedDisk implements Disk {
     }
 
     /** Sets the capacity. Writes beyond it fail, as on a full volume. */
-    synchronized void setCapacity(long bytes) {
+    public synchronized void setCapacity(long bytes) {
         capacity = bytes;
     }
 

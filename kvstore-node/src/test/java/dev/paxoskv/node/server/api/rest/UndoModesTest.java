@@ -50,7 +50,7 @@ class UndoModesTest extends HttpTestBase {
 
         json(request()
                 .post("/api/v1/revert?" + (keys.oneKey() ? "key=" : "prefix=") + new String(keys.prefix(), UTF_8)
-                        + (keys.oneRevision() ? "&undo=" + (older + 1) : "&to=" + older) + "&plan_revision="
+                        + (keys.isPartial() ? "&undo=" + (older + 1) : "&to=" + older) + "&plan_revision="
                         + model.plan().newer()
                         + "&only_deleted=" + keys.onlyDeleted() + "&include_leased=" + model.includeLeased()));
 
@@ -118,7 +118,7 @@ class UndoModesTest extends HttpTestBase {
         List<String> command =
                 new ArrayList<>(List.of("revert", "--yes", "--endpoints=" + serverUrl(), "--work-dir=" + directory));
         command.addAll(source);
-        command.add(keys.oneRevision() ? "--undo=" + (older + 1) : "--to=" + older);
+        command.add(keys.isPartial() ? "--undo=" + (older + 1) : "--to=" + older);
         if (!keys.oneKey()) {
             command.add("--prefix");
         }

@@ -21,6 +21,10 @@ public final class KeyCalls {
     public static final Call DIFF = Call.get("/api/v1/diff");
     public static final Call REVERT = Call.write("POST", "/api/v1/revert").repeatable();
 
+    public static final Call PAST_KEYS = Call.get("/api/v1/history/keys");
+    public static final Call ERASE_HISTORY =
+            Call.write("DELETE", "/api/v1/history").repeatable();
+
     private KeyCalls() {}
 
     /** Names a key, which must not be empty, in the path. */
@@ -98,6 +102,21 @@ public final class KeyCalls {
 
     public static Call history(Bytes key) {
         return Call.get("/api/v1/history").with("key", key);
+    }
+
+    /** Lists the changes between two points. */
+    public static Call changeList(@Nullable Object from, @Nullable Object to, @Nullable String author) {
+        return Call.get("/api/v1/changes").with("from", from).with("to", to).with("author", author);
+    }
+
+    public static Call byAuthor(Call changeList) {
+        return changeList.flag("by_author", true);
+    }
+
+    /** Compares the current state with that at a point, or with that before a range of revisions. */
+    public static Call diff(
+            @Nullable String from, @Nullable String undo, @Nullable String author, boolean onlyDeleted) {
+        return DIFF.with("from", from).with("undo", undo).with("author", author).flag("only_deleted", onlyDeleted);
     }
 
     /** Asks for the revision and the time of a point, which is one of the two. */

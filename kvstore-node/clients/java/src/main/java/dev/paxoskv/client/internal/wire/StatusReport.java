@@ -18,10 +18,14 @@ public record StatusReport(
         int quorum,
         long revision,
         @Nullable History history,
+        @Nullable Undo undo,
         List<Alarm> alarms,
         List<Alarm> notices,
         List<Reported> members) {
     public record History(long oldestRevision, @Nullable Instant oldestTime) {}
+
+    public record Undo(
+            long oldestRevision, @Nullable Instant oldestTime, String limitedBy, String reason, long bytes) {}
 
     public record Reported(
             String memberId,

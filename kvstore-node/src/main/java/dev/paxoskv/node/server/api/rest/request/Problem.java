@@ -11,6 +11,7 @@ import dev.paxoskv.node.server.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.server.service.lock.LostPlaceException;
 import dev.paxoskv.node.server.service.members.AdminException;
 import dev.paxoskv.node.server.service.metrics.RequestMetrics.Outcome;
+import dev.paxoskv.node.server.undo.TooManyErasuresException;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -33,10 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Problem(int status, String code, String detail, Effect effect) {
     private static final String MORE_HISTORY =
-            ". The history reaches as far as compaction.retention (5m by default) and"
-                    + " compaction.max-revisions allow. Raise them, or keep older points with 'paxoskv archive run'."
-                    + " 'paxoskv revert --archive LOCATION' and 'paxoskv snapshot get' read older points from an"
-                    + " archive or a snapshot";
+            ". Reads and watches reach as far as compaction.retention (5m by default), compaction.max-revisions and the"
+                    + " compactions of clients allow. 'paxoskv history', 'paxoskv diff' and 'paxoskv revert' reach further";
 
     /** Problem types are identifiers (RFC 4151), not addresses. */
     private static final String TYPE = "tag:paxoskv.dev,2026:";
@@ -279,6 +278,8 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case RequestException rejected -> of(rejected);
             case AdminException rejected -> of(rejected);
             case TimeException rejected -> of(rejected);
+            case TooManyErasuresException rejected ->
+                none(409, "too_many_erasures", String.valueOf(rejected.getMessage()));
             case CancellationException _ -> none(CANCELED, "canceled", "the client has disconnected");
             case ReadView.ExpiredException expired -> overloaded(String.valueOf(expired.getMessage()));
             case DamagedStateException _ ->

@@ -8,7 +8,6 @@ import dev.paxoskv.node.platform.input.PointInTime;
 import dev.paxoskv.node.server.api.rest.request.Exchange;
 import dev.paxoskv.node.server.api.rest.request.Measured;
 import dev.paxoskv.node.server.api.rest.request.Parameters;
-import dev.paxoskv.node.server.api.rest.request.Problem;
 import dev.paxoskv.node.server.api.rest.request.RequestTarget;
 import dev.paxoskv.node.server.service.Reverts;
 import dev.paxoskv.node.server.service.Services;
@@ -46,15 +45,19 @@ public class DiffResource {
         Exchange exchange = Exchange.of(http).onlyReads();
         RequestTarget target = exchange.target()
                 .requireOnly(
-                        "prefix", "key", "only_deleted", "undo", "include_leased", "from", "to", "limit", "cursor");
-        long limit = target.positive("limit", Reverts.MAX_KEYS);
-        if (limit > Reverts.MAX_KEYS) {
-            throw Problem.invalid("invalid limit " + limit + ": expected at most " + Reverts.MAX_KEYS
-                    + "; use the cursor of the response to read the next page");
-        }
+                        "prefix",
+                        "key",
+                        "only_deleted",
+                        "undo",
+                        "author",
+                        "include_leased",
+                        "from",
+                        "to",
+                        "limit",
+                        "cursor");
+        int limit = ListRequest.limit(target, Reverts.MAX_KEYS, Reverts.MAX_KEYS);
         return comparison(exchange, target)
-                .thenCompose(
-                        rest -> reverts.diff(exchange.context(), rest.plan(), (int) limit, page -> encode(rest, page)));
+                .thenCompose(rest -> reverts.diff(exchange.context(), rest.plan(), limit, page -> encode(rest, page)));
     }
 
     private CompletableFuture<PagedRevert> comparison(Exchange exchange, RequestTarget target) {
@@ -84,7 +87,8 @@ public class DiffResource {
                 difference.action(includeLeased).text(),
                 Bytes.of(difference.key()),
                 state(difference.before()),
-                state(difference.after()));
+                state(difference.after()),
+                ChangesResource.origin(difference.origin()));
     }
 
     private static @Nullable State state(@Nullable KeyValue entry) {

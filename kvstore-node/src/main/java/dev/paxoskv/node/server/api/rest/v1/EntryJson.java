@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.paxoskv.node.server.api.rest.request.Json;
 import dev.paxoskv.node.server.api.rest.request.Parameters;
 import dev.paxoskv.node.server.api.rest.request.Utf8;
+import dev.paxoskv.node.server.service.PointsInTime;
 import dev.paxoskv.node.statemachine.Author;
 import dev.paxoskv.node.statemachine.command.KeyValue;
-import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.undo.OldValue;
+import dev.paxoskv.node.undo.Origin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
@@ -39,17 +41,35 @@ final class EntryJson {
         writeRevisions(json, entry.createRevision(), entry.modRevision(), entry.version(), entry.lease());
     }
 
-    /** One version of a key, or its deletion. */
-    static void write(JsonGenerator json, Version version, @Nullable Instant time, Author author) throws IOException {
+    /** Writes a key as it once was. */
+    static void write(JsonGenerator json, OldValue old, boolean keysOnly) throws IOException {
         json.writeStartObject();
-        if (version.isTombstone()) {
-            json.writeStringField("mod_revision", Long.toString(version.modRevision()));
+        writeBytes(json, "key", old.entry().key());
+        writeVersion(json, old, keysOnly);
+        json.writeEndObject();
+    }
+
+    private static void writeVersion(JsonGenerator json, OldValue old, boolean keysOnly) throws IOException {
+        KeyValue entry = old.entry();
+        if (old.isErased()) {
+            json.writeBooleanField("erased", true);
+        } else if (!keysOnly) {
+            writeBytes(json, "value", entry.value());
+        }
+        writeRevisions(json, entry.createRevision(), entry.modRevision(), entry.version(), entry.lease());
+    }
+
+    /** One version of a key, or for null its deletion. */
+    static void write(JsonGenerator json, Origin origin, @Nullable OldValue version) throws IOException {
+        json.writeStartObject();
+        if (version == null) {
+            json.writeStringField("mod_revision", Long.toString(origin.revision()));
             json.writeBooleanField("deleted", true);
         } else {
-            writeBytes(json, "value", version.value());
-            writeRevisions(json, version.createRevision(), version.modRevision(), version.version(), version.lease());
+            writeVersion(json, version, false);
         }
-        writeTime(json, time);
+        writeTime(json, PointsInTime.timeOf(origin));
+        Author author = origin.author();
         if (author.user() != null) {
             json.writeStringField("user", author.user());
         }

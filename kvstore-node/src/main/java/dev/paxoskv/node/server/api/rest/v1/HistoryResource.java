@@ -2,6 +2,8 @@ package dev.paxoskv.node.server.api.rest.v1;
 
 import static dev.paxoskv.node.server.api.rest.request.Exchange.context;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.paxoskv.client.model.ErasedHistory;
 import dev.paxoskv.node.platform.memory.MemoryPlan;
 import dev.paxoskv.node.server.api.rest.request.Exchange;
 import dev.paxoskv.node.server.api.rest.request.Json;
@@ -9,45 +11,76 @@ import dev.paxoskv.node.server.api.rest.request.Measured;
 import dev.paxoskv.node.server.api.rest.request.Parameters;
 import dev.paxoskv.node.server.api.rest.request.Problem;
 import dev.paxoskv.node.server.api.rest.request.RequestTarget;
-import dev.paxoskv.node.server.service.KeyValues;
-import dev.paxoskv.node.server.service.PointsInTime;
+import dev.paxoskv.node.server.service.Histories;
 import dev.paxoskv.node.server.service.Services;
-import dev.paxoskv.node.statemachine.store.VersionCursor;
+import dev.paxoskv.node.statemachine.command.Operation.Range;
+import dev.paxoskv.node.undo.Comparison;
+import dev.paxoskv.node.undo.KeyVersions;
+import dev.paxoskv.node.undo.OldValue;
+import dev.paxoskv.node.undo.Origin;
+import dev.paxoskv.node.undo.Selection;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
-/** The versions of a key, the newest first, page by page. */
+/** The past of keys: the versions of one, a range as it once was, and the erasure of old values. */
 @Singleton
 @Path("/api/v1/history")
 @Produces(MediaType.APPLICATION_JSON)
 public class HistoryResource {
     private static final int DEFAULT_LIMIT = 100;
 
-    private final KeyValues keyValues;
+    private final Histories histories;
 
     HistoryResource(Services services) {
-        keyValues = services.keyValues();
+        histories = services.histories();
     }
 
-    /** Returns one page. */
+    /** Returns a page of the versions of a key, the newest first. */
     @GET
     @Measured("history")
     public CompletionStage<byte[]> history(RoutingContext http) {
         RequestTarget target = Exchange.of(http).onlyReads().target();
         byte[] key = key(target.requireOnly("key", RequestTarget.KEY_BASE64, "limit", "cursor", "consistency"));
         long from = target.positive("cursor", Long.MAX_VALUE);
-        long limit = target.positive("limit", DEFAULT_LIMIT);
-        if (limit > ListRequest.MAX_LIMIT) {
-            throw Problem.invalid("invalid limit " + limit + ": expected at most " + ListRequest.MAX_LIMIT
-                    + "; use the cursor of the response to read the next page");
+        int limit = ListRequest.limit(target, DEFAULT_LIMIT, ListRequest.MAX_LIMIT);
+        return histories.versions(context(http), key, from, target.consistency(), versions -> page(versions, limit));
+    }
+
+    /** Returns a page of the keys at a revision. */
+    @GET
+    @Path("/keys")
+    @Measured("history_keys")
+    public CompletionStage<byte[]> keys(RoutingContext http) {
+        RequestTarget target = Exchange.of(http).onlyReads().target();
+        Range range = ListRequest.read(
+                target.requireOnly("prefix", "start", "end", "revision", "keys_only", "limit", "cursor"));
+        if (range.revision() == 0) {
+            throw Problem.invalid("the parameter revision is missing; GET /api/v1/revision finds the one of a time");
         }
-        return keyValues.history(context(http), key, from, target.consistency(), history -> page(history, limit));
+        return histories.state(context(http), range, state -> page(state, range));
+    }
+
+    /** Erases the old values of a key or a prefix. */
+    @DELETE
+    @Measured("erase_history")
+    public CompletionStage<ErasedHistory> erase(RoutingContext http) {
+        RequestTarget target = Exchange.of(http).target().requireOnly("key", "prefix");
+        if (target.bytes("key") == null && target.bytes("prefix") == null) {
+            throw Problem.invalid("give a key or a prefix; an empty prefix erases the old values of all keys");
+        }
+        return histories
+                .erase(context(http), RevertParameters.selection(target, Selection.ALL))
+                .thenApply(erased -> new ErasedHistory(erased.revision(), erased.pending()));
     }
 
     private static byte[] key(RequestTarget target) {
@@ -63,29 +96,65 @@ public class HistoryResource {
         return Parameters.key("the key", key);
     }
 
-    private static byte[] page(KeyValues.History history, long limit) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        return Json.object(out, json -> {
-            json.writeStringField("revision", Long.toString(history.revision()));
-            json.writeStringField("compact_revision", Long.toString(history.compactRevision()));
+    private static byte[] page(Comparison.State state, Range range) {
+        return Json.object(new ByteArrayOutputStream(), json -> {
+            json.writeStringField("revision", Long.toString(range.revision()));
             json.writeArrayFieldStart("items");
-            VersionCursor versions = history.versions();
-            boolean more = versions.next();
-            for (long left = limit;
-                    more && left > 0 && out.size() < MemoryPlan.ofProcess().pageBytes();
-                    left--) {
-                EntryJson.write(
-                        json,
-                        versions.version(),
-                        PointsInTime.timeOf(history.times(), versions.info().modRevision()),
-                        history.authors().apply(versions.info().modRevision()));
-                json.flush();
-                more = versions.next();
+            for (OldValue old : state.keys()) {
+                EntryJson.write(json, old, range.keysOnly());
             }
             json.writeEndArray();
-            if (more) {
-                json.writeStringField("cursor", Long.toString(versions.info().modRevision()));
+            byte[] next = state.next();
+            if (next != null) {
+                json.writeStringField("cursor", new ListCursor(range.revision(), next, range.rangeEnd()).encoded());
             }
         });
+    }
+
+    private static byte[] page(Histories.Versions versions, int limit) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return Json.object(out, json -> {
+            json.writeStringField("revision", Long.toString(versions.revision()));
+            json.writeStringField("compact_revision", Long.toString(versions.compactRevision()));
+            json.writeStringField("oldest_revision", Long.toString(versions.oldestRevision()));
+            json.writeArrayFieldStart("items");
+            Items items = new Items(json, out, limit);
+            versions.reader().accept(items);
+            json.writeEndArray();
+            if (items.next != 0) {
+                json.writeStringField("cursor", Long.toString(items.next));
+            }
+        });
+    }
+
+    /** Writes versions until the page is full. */
+    private static final class Items implements KeyVersions.Receiver {
+        private final JsonGenerator json;
+        private final ByteArrayOutputStream out;
+        private int left;
+
+        /** The revision of the first version after the page; 0 for none. */
+        private long next;
+
+        Items(JsonGenerator json, ByteArrayOutputStream out, int limit) {
+            this.json = json;
+            this.out = out;
+            left = limit;
+        }
+
+        @Override
+        public boolean take(Origin origin, @Nullable OldValue value) {
+            if (left-- == 0 || out.size() >= MemoryPlan.ofProcess().pageBytes()) {
+                next = origin.revision();
+                return false;
+            }
+            try {
+                EntryJson.write(json, origin, value);
+                json.flush();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return true;
+        }
     }
 }

@@ -55,6 +55,16 @@ final class ListRequest {
         return keysOnly ? range.withKeysOnly() : range;
     }
 
+    /** Parses the size of a page. */
+    static int limit(RequestTarget target, int usual, int most) {
+        long limit = target.positive("limit", usual);
+        if (limit > most) {
+            throw Problem.invalid("invalid limit " + limit + ": expected at most " + most
+                    + "; use the cursor of the response to read the next page");
+        }
+        return (int) limit;
+    }
+
     /** Parses the parameters of a deletion. The range is required, so that a misspelled parameter does not delete all keys. */
     static DeleteRange delete(RequestTarget target) {
         target.requireOnly("prefix", "start", "end", IF_NONE_CREATED_AFTER, OnceHeader.PARAMETER);

@@ -1,6 +1,9 @@
 package dev.paxoskv.node.server.api.rest.v1;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.paxoskv.node.server.api.rest.request.Problem;
+import dev.paxoskv.node.undo.ChangeList;
 import dev.paxoskv.node.undo.Comparison;
 import dev.paxoskv.node.undo.Gathered;
 import dev.paxoskv.node.undo.PagedRevert;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The rest of a diff or of a revert as text. Like a {@link ListCursor}, it is neither secret nor trusted. Its first byte differs
@@ -26,6 +30,10 @@ final class RevertCursor {
     /** The same for a cursor that has gathered steps, or has written them. Without steps, such a member can go on. */
     private static final byte WITH_STEPS = 32;
 
+    /** The same for a selection with an author or several revisions, which follow the length of the prefix. */
+    private static final byte FILTERED = 64;
+
+    private static final byte CHANGES = 4;
     private static final int MARK_BYTES = Long.BYTES + Integer.BYTES;
 
     private static final int GROWING = 1;
@@ -46,6 +54,22 @@ final class RevertCursor {
         return encode(REVERT, rest);
     }
 
+    /** A list of changes has a selection too, and its position takes the place of the two revisions. */
+    static String of(ChangeList rest) {
+        return encode(
+                CHANGES,
+                PagedRevert.of(
+                        Comparison.of(rest.revision(), rest.revision() + rest.subRevision(), rest.selection()), false));
+    }
+
+    static ChangeList changes(String cursor) {
+        Comparison position = decode(CHANGES, cursor).plan();
+        return new ChangeList(
+                position.selection(),
+                position.older(),
+                Math.clamp(position.newer() - position.older(), 0, Integer.MAX_VALUE));
+    }
+
     static PagedRevert diff(String cursor) {
         return decode(DIFF, cursor);
     }
@@ -58,9 +82,11 @@ final class RevertCursor {
     private static String encode(byte kind, PagedRevert revert) {
         Comparison rest = revert.plan();
         Selection keys = rest.selection();
+        boolean isOneRevision = keys.author() == null && keys.lastUndone() == rest.older() + 1;
+        byte[] filter = keys.isPartial() && !isOneRevision ? filterOf(keys) : new byte[0];
         int narrowing = (keys.oneKey() ? ONE_KEY : 0)
                 | (keys.onlyDeleted() ? ONLY_DELETED : 0)
-                | (keys.oneRevision() ? ONE_REVISION : 0);
+                | (isOneRevision ? ONE_REVISION : 0);
         Gathered gathered = revert.gathered();
         int pass = switch (revert.pass()) {
             case GATHER -> GATHERING;
@@ -71,16 +97,30 @@ final class RevertCursor {
         int flags = narrowing | pass | (revert.includeLeased() ? LEASED : 0) | (gathered.hasOthers() ? OTHERS : 0);
         boolean withSteps = gathered.size().steps() > 0 || revert.pass() == Pass.REPORT;
         byte[] steps = withSteps ? bytesOf(gathered) : new byte[0];
-        byte[] bytes = ByteBuffer.allocate(2 + 2 * Long.BYTES + Integer.BYTES + steps.length + rest.start().length)
-                .put((byte) (kind | (narrowing == 0 ? 0 : NARROWED) | (withSteps ? WITH_STEPS : 0)))
+        byte[] bytes = ByteBuffer.allocate(
+                        2 + 2 * Long.BYTES + Integer.BYTES + filter.length + steps.length + rest.start().length)
+                .put((byte) (kind
+                        | (narrowing == 0 ? 0 : NARROWED)
+                        | (withSteps ? WITH_STEPS : 0)
+                        | (filter.length == 0 ? 0 : FILTERED)))
                 .put((byte) flags)
                 .putLong(rest.older())
                 .putLong(rest.newer())
                 .putInt(keys.prefix().length)
+                .put(filter)
                 .put(steps)
                 .put(rest.start())
                 .array();
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    private static byte[] filterOf(Selection keys) {
+        byte[] author = Objects.requireNonNullElse(keys.author(), "").getBytes(UTF_8);
+        return ByteBuffer.allocate(Long.BYTES + Short.BYTES + author.length)
+                .putLong(keys.lastUndone())
+                .putShort((short) author.length)
+                .put(author)
+                .array();
     }
 
     private static byte[] bytesOf(Gathered gathered) {
@@ -117,11 +157,15 @@ final class RevertCursor {
         try {
             ByteBuffer in = ByteBuffer.wrap(Base64.getUrlDecoder().decode(cursor));
             byte first = in.get();
-            int found = first & ~(NARROWED | WITH_STEPS);
+            int found = first & ~(NARROWED | WITH_STEPS | FILTERED);
             byte flags = in.get();
             long older = in.getLong();
             long newer = in.getLong();
             int prefix = in.getInt();
+            boolean isFiltered = (first & FILTERED) != 0;
+            long lastUndone = isFiltered ? in.getLong() : (flags & ONE_REVISION) != 0 ? older + 1 : Selection.ALL;
+            byte[] author = new byte[isFiltered ? Short.toUnsignedInt(in.getShort()) : 0];
+            in.get(author);
             boolean hasOthers = (flags & OTHERS) != 0;
             Gathered gathered = (first & WITH_STEPS) != 0
                     ? gathered(in, older, newer, hasOthers)
@@ -133,7 +177,8 @@ final class RevertCursor {
                         Arrays.copyOf(next, prefix),
                         (flags & ONE_KEY) != 0,
                         (flags & ONLY_DELETED) != 0,
-                        (flags & ONE_REVISION) != 0);
+                        lastUndone,
+                        author.length == 0 ? null : new String(author, UTF_8));
                 Comparison rest = Comparison.of(older, newer, keys).from(next);
                 return new PagedRevert(rest, pass(flags), (flags & LEASED) != 0, gathered);
             }

@@ -47,13 +47,21 @@ public class RevertResource {
     private CompletableFuture<PagedRevert> start(Exchange exchange) {
         RequestTarget target = exchange.target()
                 .requireOnly(
-                        "prefix", "key", "only_deleted", "undo", "to", "plan_revision", "include_leased", "cursor");
+                        "prefix",
+                        "key",
+                        "only_deleted",
+                        "undo",
+                        "author",
+                        "to",
+                        "plan_revision",
+                        "include_leased",
+                        "cursor");
         String cursor = target.text("cursor");
         if (cursor != null) {
             return CompletableFuture.completedFuture(RevertCursor.revert(cursor));
         }
         boolean undo = target.text("undo") != null;
-        if (!undo && target.bytes("prefix") == null && target.bytes("key") == null) {
+        if (!undo && target.text("author") == null && target.bytes("prefix") == null && target.bytes("key") == null) {
             throw Problem.invalid("the parameter prefix is missing; an empty one reverts all keys");
         }
         long seen = target.positive("plan_revision", 0);

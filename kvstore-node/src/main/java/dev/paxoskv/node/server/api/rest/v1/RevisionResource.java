@@ -1,12 +1,11 @@
 package dev.paxoskv.node.server.api.rest.v1;
 
-import dev.paxoskv.client.internal.wire.RevisionTime;
+import dev.paxoskv.client.model.RevisionInfo;
 import dev.paxoskv.node.platform.input.PointInTime;
 import dev.paxoskv.node.server.api.rest.request.Exchange;
 import dev.paxoskv.node.server.api.rest.request.Measured;
 import dev.paxoskv.node.server.api.rest.request.Problem;
 import dev.paxoskv.node.server.api.rest.request.RequestTarget;
-import dev.paxoskv.node.server.service.PointsInTime;
 import dev.paxoskv.node.server.service.Services;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import io.vertx.ext.web.RoutingContext;
@@ -34,11 +33,13 @@ public class RevisionResource {
     /** Returns the revision of a point. */
     @GET
     @Measured("revision")
-    public CompletionStage<RevisionTime> revision(RoutingContext http) {
+    public CompletionStage<RevisionInfo> revision(RoutingContext http) {
         Exchange exchange = Exchange.of(http).onlyReads();
         exchange.target().requireOnly("at", "consistency");
-        return resolve(services, exchange)
-                .thenApply(point -> new RevisionTime(
+        RequestTarget target = exchange.target();
+        return services.pointsInTime()
+                .describe(exchange.context(), point("at", target), target.consistency())
+                .thenApply(point -> new RevisionInfo(
                         point.revision(),
                         point.time(),
                         point.author().user(),
@@ -55,12 +56,9 @@ public class RevisionResource {
         if (range.revision() != 0) {
             throw Problem.invalid("give either revision or at");
         }
-        return resolve(services, exchange).thenCompose(point -> read.apply(range.withRevision(point.revision())));
-    }
-
-    private static CompletableFuture<PointsInTime.Point> resolve(Services services, Exchange exchange) {
-        RequestTarget target = exchange.target();
-        return services.pointsInTime().resolve(exchange.context(), point("at", target), target.consistency());
+        return services.pointsInTime()
+                .resolve(exchange.context(), point("at", target), target.consistency())
+                .thenCompose(point -> read.apply(range.withRevision(point.revision())));
     }
 
     /** Parses a required parameter that is a point in time. */

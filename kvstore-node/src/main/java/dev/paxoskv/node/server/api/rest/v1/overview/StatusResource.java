@@ -11,6 +11,7 @@ import dev.paxoskv.node.server.api.rest.v1.admin.ClusterJson;
 import dev.paxoskv.node.server.insight.ClusterStatus;
 import dev.paxoskv.node.server.service.Overview;
 import dev.paxoskv.node.server.service.Services;
+import dev.paxoskv.node.server.undo.Reach;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
@@ -53,9 +54,20 @@ public class StatusResource {
                 all.quorum(),
                 all.revision(),
                 history == null ? null : history(history),
+                history == null ? null : undo(history.undo()),
                 all.alarms(),
                 status.notices(),
                 all.members().stream().map(each -> member(each, all)).toList());
+    }
+
+    private static StatusReport.Undo undo(Reach reach) {
+        Long millis = reach.millis();
+        return new StatusReport.Undo(
+                reach.revision(),
+                millis == null ? null : Instant.ofEpochMilli(millis),
+                reach.limitedBy(),
+                reach.reason(),
+                reach.bytes());
     }
 
     private static StatusReport.History history(Overview.History oldest) {

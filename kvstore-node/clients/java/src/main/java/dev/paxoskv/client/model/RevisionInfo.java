@@ -1,4 +1,4 @@
-package dev.paxoskv.client.internal.wire;
+package dev.paxoskv.client.model;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A revision, when it was written, and by whom.
  *
- * @param time null if the store does not know it
+ * @param time the second; null if the store does not know it
  * @param user null if the store does not know it, or the client may not
  * @param leaseExpired true if the revision is known to be the expiry of a lease; else null
  */
-public record RevisionTime(
+public record RevisionInfo(
         long revision,
         @Nullable Instant time,
         @Nullable String user,
