@@ -54,6 +54,8 @@ def keeps_eight_days(archiver: Json) -> bool:
 
 def undo_and_verify(site: Site) -> Json:
     store = site.store()
+    store.change(config={"undo.retention": "0"})  # so that a compaction removes the old values
+    store.await_ready()
     store.await_condition("Archived", "UpToDate")
     with store.under_load() as report:
         store.change(archive={"verification": {"schedule": "* * * * *"}})
@@ -73,6 +75,8 @@ def undo_and_verify(site: Site) -> Json:
         store.change(archive={"verification": None})
         undo_from_backup(store, "in-bucket", {"s3": BUCKET})
         undo_from_backup(store, "on-volume", encrypted_volume(store))
+    store.change(config={"undo.retention": None})
+    store.await_ready()
     return report
 
 

@@ -53,9 +53,9 @@ class CopiesIT {
 
     private Member copyOf(Member member, TestCluster cluster) throws IOException {
         Path data = Files.createDirectory(directory.resolve("copy"));
-        try (Stream<Path> files = Files.list(cluster.data(member.index()))) {
+        try (Stream<Path> files = Files.walk(cluster.data(member.index())).skip(1)) {
             for (Path file : files.toList()) {
-                Files.copy(file, data.resolve(file.getFileName()));
+                Files.copy(file, data.resolve(cluster.data(member.index()).relativize(file)));
             }
         }
         NodePorts ports = NodePorts.free(1).getFirst();

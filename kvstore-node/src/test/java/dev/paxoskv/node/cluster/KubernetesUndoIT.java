@@ -34,7 +34,10 @@ class KubernetesUndoIT {
     void bringsBackDeletedConfigMaps() throws Exception {
         assumeTrue(KubeApiServer.isInstalled(), "the program kube-apiserver is not installed");
         String archive = directory.resolve("archive").toString();
-        try (TestCluster cluster = new TestCluster(1, directory.resolve("store")).start();
+        try (TestCluster cluster = TestCluster.in(directory.resolve("store"))
+                        .with("PAXOSKV_UNDO_RETENTION", "0")
+                        .build(1)
+                        .start();
                 NodeProcess archiver = archiver(cluster.member(0), archive);
                 KubeApiServer server = new KubeApiServer(cluster.member(0).ports(), directory.resolve("kube"))) {
             server.awaitReady();

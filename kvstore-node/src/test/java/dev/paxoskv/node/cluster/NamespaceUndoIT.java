@@ -88,6 +88,48 @@ class NamespaceUndoIT {
         }
     }
 
+    @Test
+    void aNamespaceReturnsAfterCompactionsRestartsAndANewMember() throws Exception {
+        assumeTrue(KubeApiServer.hasControllers(), "kube-apiserver or kube-controller-manager is not installed");
+        try (TestCluster cluster = new TestCluster(3, directory.resolve("store")).start();
+                KubeApiServer server = new KubeApiServer(
+                        cluster.members().stream().map(Member::ports).toList(),
+                        directory.resolve("kube"),
+                        "--etcd-compaction-interval=10s")) {
+            server.awaitReady();
+            Api api = new Api(server);
+            createObjects(api);
+            try (NodeProcess _ = server.startControllers()) {
+                api.awaitWorkloads();
+                List<String> before = api.uids();
+                api.call("DELETE", SHOP, "");
+                await("the volume is released", () -> api.isMissing(SHOP) && api.hasPhase(VOLUME, "Released"));
+                long deleted = cluster.awaitLeader().revision();
+                await(
+                        "the API server has compacted the deletion",
+                        () -> cluster.members().stream()
+                                .allMatch(member -> member.http()
+                                                .status()
+                                                .path("compact_revision")
+                                                .asLong()
+                                        > deleted));
+
+                for (Member member : cluster.members()) {
+                    member.process().kill();
+                    member.process().awaitEnd(TestCluster.PATIENCE);
+                    cluster.start();
+                }
+                cluster.replace(cluster.member(0), 3);
+                endpoint = cluster.members().getLast().http().url();
+
+                assertThat(revert("--namespace", "shop")).contains(" 0 lost");
+                server.awaitReady();
+                api.awaitWorkloads();
+                assertThat(api.uids()).isEqualTo(before);
+            }
+        }
+    }
+
     private static void createObjects(Api api) {
         api.create("/api/v1/namespaces", "{'metadata': {'name': 'shop'}}");
         api.create(CRDS, """

@@ -3,6 +3,7 @@ package dev.paxoskv.node.cluster;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.paxoskv.node.main.CommandLineRun;
 import dev.paxoskv.node.platform.tls.TestCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,6 +197,31 @@ public final class TestCluster implements AutoCloseable {
         String seeds =
                 members.stream().map(member -> member.ports().peerAddress()).collect(Collectors.joining(","));
         return create(index, ports, arguments(name(index), ports, data(index), "--join", "--seeds=" + seeds));
+    }
+
+    /** Adds a new voter with this index, and then removes a member and stops it, as an administrator does. */
+    void replace(Member old, int index) {
+        Member joining = newcomer(index, NodePorts.free(1).getFirst());
+        joining.process()
+                .start()
+                .await("the node can join", () -> joining.http().status().has("name"));
+        administer("add", joining.http().url(), "--voter");
+        members.add(joining);
+        joining.awaitReady();
+        administer("remove", old.name());
+        members.remove(old);
+        old.close();
+    }
+
+    private void administer(String... arguments) {
+        String endpoints = members.stream().map(member -> member.http().url()).collect(Collectors.joining(","));
+        CommandLineRun run = CommandLineRun.of(Stream.concat(
+                        Stream.concat(Stream.of("member"), Stream.of(arguments)),
+                        Stream.of("--timeout=5m", "--endpoints=" + endpoints))
+                .toArray(String[]::new));
+        if (run.exitCode() != 0) {
+            throw new AssertionError(run.errors());
+        }
     }
 
     Path clusterFile() {

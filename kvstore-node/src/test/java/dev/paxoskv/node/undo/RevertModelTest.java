@@ -263,7 +263,7 @@ class RevertModelTest {
             while (rest != null) {
                 cluster.change(3);
                 Comparison.Page page = rest.page(cluster.history(), 1 + seed);
-                paged.addAll(page.differences());
+                page.differences().forEach(found -> paged.add(found.madeBy(Origin.UNKNOWN)));
                 rest = page.rest();
             }
 

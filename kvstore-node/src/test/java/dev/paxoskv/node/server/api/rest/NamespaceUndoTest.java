@@ -224,7 +224,7 @@ class NamespaceUndoTest extends HttpTestBase {
         deleteNamespace();
 
         assertThat(incomplete(revert(compactedWithArchive())).errors())
-                .contains("back to revision 7. ", "later changes are unknown");
+                .contains("back to revision 7, written at 2026-03-01T10:00:00Z", "later changes are unknown");
         assertRestored();
     }
 
@@ -239,7 +239,7 @@ class NamespaceUndoTest extends HttpTestBase {
         assertThat(Archiving.open(files).catalog().gaps()).hasSize(1);
 
         assertThat(incomplete(revert(compactedWithArchive())).errors())
-                .contains("back to revision 7. ", "later changes are unknown");
+                .contains("back to revision 7, written at 2026-03-01T10:00:00Z", "later changes are unknown");
         assertRestored();
     }
 

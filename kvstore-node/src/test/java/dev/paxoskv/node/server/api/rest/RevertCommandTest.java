@@ -105,7 +105,7 @@ class RevertCommandTest extends HttpTestBase {
                 .startsWith("type: key\naction: restore\nkey: app/b\n---\ntype: plan\n");
         assertThat(done("revert app/b --to 3 --yes -o json")).isEqualTo("""
                 {"type":"key","action":"restore","key":"app/b"}
-                {"type":"plan","revision":"3","restore":1,"reset":0,"delete":0,"skip":0,"keep":0}
+                {"type":"plan","revision":"3","restore":1,"reset":0,"delete":0,"skip":0,"keep":0,"erased":0}
                 {"type":"result","reverted":1,"left":0}
                 """);
     }
@@ -320,11 +320,11 @@ class RevertCommandTest extends HttpTestBase {
 
         assertThat(paxoskv("revert --prefix app/ --to 3 --yes").errors())
                 .contains(
-                        "compacted",
+                        "a compaction removes old values",
                         "reaches back to revision 4",
                         "Add --archive",
                         "--snapshot",
-                        "compaction.retention");
+                        "undo.retention");
         assertThat(request().get("/api/v1/diff?from=3").asString()).contains("revert --archive", "a snapshot");
         assertThat(paxoskv("revert --prefix app/ --to 99 --yes").errors()).contains("HTTP 400");
         for (String options : List.of(
@@ -440,12 +440,13 @@ class RevertCommandTest extends HttpTestBase {
     }
 
     @Test
-    void anEmptyHistoryNamesTheCompaction() {
+    void anEmptyHistorySaysWhereItBegins() {
         makeMistakes();
         assertThat(paxoskv("history none").errors()).contains("never written");
         done("compact 6");
 
-        assertThat(paxoskv("history app/b").errors()).contains("compaction at revision 6", "paxoskv archive log");
+        assertThat(paxoskv("history app/b").errors())
+                .contains("since revision 6, where the history begins", "paxoskv archive log");
     }
 
     @Test

@@ -52,11 +52,14 @@ class RevertResourcesTest extends HttpTestBase {
                 {"from_revision": "3", "revision": "6", "atomic": true, "items": [
                   {"change": "changed", "action": "reset", "key": "app/a",
                    "before": {"value": "1", "create_revision": "2", "mod_revision": "2", "version": "1"},
-                   "after": {"value": "wrong", "create_revision": "2", "mod_revision": "4", "version": "2"}},
+                   "after": {"value": "wrong", "create_revision": "2", "mod_revision": "4", "version": "2"},
+                   "last_change": {"revision": "4"}},
                   {"change": "deleted", "action": "restore", "key": "app/b",
-                   "before": {"value": "2", "create_revision": "3", "mod_revision": "3", "version": "1"}},
+                   "before": {"value": "2", "create_revision": "3", "mod_revision": "3", "version": "1"},
+                   "last_change": {"revision": "5"}},
                   {"change": "created", "action": "delete", "key": "app/c",
-                   "after": {"value": "3", "create_revision": "6", "mod_revision": "6", "version": "1"}}]}"""));
+                   "after": {"value": "3", "create_revision": "6", "mod_revision": "6", "version": "1"},
+                   "last_change": {"revision": "6"}}]}"""));
         assertThat(json(diff("from=4&to=5")).getJsonArray("items")).hasSize(1);
     }
 
@@ -244,7 +247,7 @@ class RevertResourcesTest extends HttpTestBase {
         assertProblem(diff("cursor=" + ofDiff), 410, "compacted");
         assertProblem(revert(ALL + "&only_deleted"), 410, "compacted");
         assertThat(assertProblem(revert(ALL), 410, "compacted").getString("detail"))
-                .contains("compaction.retention");
+                .contains("a compaction removes old values", "undo.retention");
         assertThat(json(request().get("/api/v1/kv")).getString("revision")).isEqualTo("6");
     }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.data.storage.StorageSpace;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.server.insight.Usage;
 import dev.paxoskv.node.server.replica.peers.MemberSpace;
 import dev.paxoskv.node.server.replica.space.SpaceStatus.State;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,30 @@ class SpaceQuotaTest {
         assertThat(state()).isEqualTo(State.OK);
         use(376);
         assertThat(state()).isEqualTo(State.NO_SPACE);
+    }
+
+    @Test
+    void countsExpendableFilesAsFreeAndTellsThemWhatTheDataLeaves() {
+        List<Long> left = new ArrayList<>();
+        guard.shareWith(new Expendable() {
+            @Override
+            public long bytes() {
+                return volume.others;
+            }
+
+            @Override
+            public void yieldTo(long freeBytes) {
+                left.add(freeBytes);
+            }
+        });
+        volume.others = 150;
+
+        use(100);
+        use(800);
+        assertThat(state()).isEqualTo(State.OK);
+        use(801);
+        assertThat(state()).isEqualTo(State.NO_SPACE);
+        assertThat(left).containsExactly(700L, 0L, -1L);
     }
 
     @Test
