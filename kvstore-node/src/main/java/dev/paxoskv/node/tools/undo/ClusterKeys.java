@@ -189,13 +189,12 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
         return (from, to, withValues) -> {
             Call call = KeyCalls.keysOnly(
                             KeyCalls.select(
-                                    KeyCalls.PAST_KEYS,
+                                    KeyCalls.pastKeys(revision),
                                     null,
                                     null,
                                     Bytes.of(from),
                                     KeyRange.of(from, to).to() == null ? null : Bytes.of(to)),
                             !withValues)
-                    .with("revision", revision)
                     .with("limit", withValues ? null : NAMES_AT_ONCE);
             Stream<PastKeysPage> pages = Stream.iterate(
                     history.send(call, PastKeysPage.class),

@@ -75,7 +75,7 @@ class AuthorsOfChangesTest extends HttpTestBase {
         write("script", "app/a", "bad");
         write("script", "app/a", "worse");
         write("root", "private", "good");
-        json(as("script").delete("/api/v1/kv/app/b"));
+        as("script").delete("/api/v1/kv/app/b").then().statusCode(204);
         write("script", "app/c", "bad");
         write("root", "app/c", "mine");
     }

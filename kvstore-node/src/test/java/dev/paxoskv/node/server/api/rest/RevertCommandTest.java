@@ -325,7 +325,7 @@ class RevertCommandTest extends HttpTestBase {
                         "Add --archive",
                         "--snapshot",
                         "undo.retention");
-        assertThat(request().get("/api/v1/diff?from=3").asString()).contains("revert --archive", "a snapshot");
+        assertThat(request().get("/api/v1/diff?from=3").asString()).contains("reaches back to revision 4");
         assertThat(paxoskv("revert --prefix app/ --to 99 --yes").errors()).contains("HTTP 400");
         for (String options : List.of(
                 "--undo 1",

@@ -21,7 +21,6 @@ public final class KeyCalls {
     public static final Call DIFF = Call.get("/api/v1/diff");
     public static final Call REVERT = Call.write("POST", "/api/v1/revert").repeatable();
 
-    public static final Call PAST_KEYS = Call.get("/api/v1/history/keys");
     public static final Call ERASE_HISTORY =
             Call.write("DELETE", "/api/v1/history").repeatable();
 
@@ -102,6 +101,11 @@ public final class KeyCalls {
 
     public static Call history(Bytes key) {
         return Call.get("/api/v1/history").with("key", key);
+    }
+
+    /** Lists keys as they were at a revision, as far back as undo reaches. */
+    public static Call pastKeys(long revision) {
+        return Call.get("/api/v1/history/keys").with("revision", revision);
     }
 
     /** Lists the changes between two points. */
