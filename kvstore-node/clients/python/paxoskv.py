@@ -87,11 +87,13 @@ __all__ = [
     "Diff",
     "Difference",
     "Entry",
+    "ErasedHistory",
     "Get",
     "KVError",
     "KVStore",
     "Lease",
     "LeaseLost",
+    "ListedChange",
     "Lock",
     "LockTimeout",
     "Match",
@@ -102,6 +104,7 @@ __all__ = [
     "Put",
     "RenewedLease",
     "RevertResult",
+    "RevisionInfo",
     "Status",
     "TxnResult",
     "Unavailable",
@@ -126,7 +129,11 @@ class ConditionFailed(KVError):
 
 
 class Compacted(KVError):
-    """The requested revision is no longer available. Read a `snapshot`, then watch from the revision after it."""
+    """The requested point is no longer available.
+
+    Reads and watches end at the last compaction: read a `snapshot`, then watch from the revision after it. `diff`,
+    `revert`, `changes` and `revision_at` reach further, and their message says what has ended the history.
+    """
 
 
 class LockTimeout(KVError):
@@ -167,10 +174,13 @@ _ADVICE = {
     "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
 }
 
+# These reach beyond a compaction, and the node says how far. A newer revision is no remedy for them.
+_UNDO_PATHS = ("/api/v1/changes", "/api/v1/diff", "/api/v1/history", "/api/v1/revert", "/api/v1/revision")
 
-def _detail_of(problem: dict[str, Any]) -> str:
+
+def _detail_of(problem: dict[str, Any], path: str = "") -> str:
     detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
-    if problem.get("code") == "compacted":
+    if problem.get("code") == "compacted" and not path.startswith(_UNDO_PATHS):
         finding, stop, reach = detail.partition(". ")
         advice = "; read a newer revision, or call snapshot() and watch from the next one"
         return finding.partition(";")[0] + advice + stop + reach
@@ -219,6 +229,31 @@ class Change:
     """In a history, who made the change; None if the store does not know that, or the client may not."""
     lease_expired: bool = field(default=False, compare=False, repr=False)
     """In a history, whether the store knows that the expiry of a lease deleted the key."""
+    erased: bool = False
+    """In a history, whether the value was erased. The `entry` then has an empty one in its place."""
+
+    @property
+    def key(self) -> str:
+        """The key as text. Raises UnicodeDecodeError if it is not UTF-8."""
+        return self.raw_key.decode("utf-8")
+
+
+@dataclass(frozen=True)
+class RevisionInfo:
+    """A revision, when it was written, and by whom. Its attributes are those of a `Change` in a history."""
+
+    revision: int
+    time: datetime | None
+    user: str | None
+    lease_expired: bool
+
+
+@dataclass(frozen=True)
+class ListedChange(RevisionInfo):
+    """A write or a deletion in a list of changes. `Client.history` has its value."""
+
+    raw_key: bytes
+    deleted: bool
 
     @property
     def key(self) -> str:
@@ -318,8 +353,18 @@ def _match_of_json(item: dict[str, str]) -> Match:
 
 def _version_of_json(item: dict[str, str], key: bytes) -> Change:
     entry = None if item.get("deleted") else _entry_of_json(item, key)
+    revision, time = int(item["mod_revision"]), _time_of_json(item)
     user, expired = item.get("user"), bool(item.get("lease_expired"))
-    return Change(int(item["mod_revision"]), key, entry, _time_of_json(item), user=user, lease_expired=expired)
+    return Change(revision, key, entry, time, user=user, lease_expired=expired, erased=bool(item.get("erased")))
+
+
+def _revision_info_of_json(item: dict[str, str]) -> RevisionInfo:
+    return RevisionInfo(int(item["revision"]), _time_of_json(item), item.get("user"), bool(item.get("lease_expired")))
+
+
+def _listed_change_of_json(item: dict[str, str]) -> ListedChange:
+    origin = _revision_info_of_json(item)
+    return ListedChange(**vars(origin), raw_key=_field(item, "key"), deleted=item["type"] == "delete")
 
 
 def _time_of_json(dated: dict[str, Any]) -> datetime | None:
@@ -421,6 +466,30 @@ def _limit_of(limit: int | None) -> int | None:
     if limit is not None and (isinstance(limit, bool) or not isinstance(limit, int) or limit < 1):
         raise ValueError(f"invalid limit {limit!r}: expected an integer of 1 or more, or None")
     return limit
+
+
+def _revisions_of(undo: int | tuple[int, int] | None) -> str | None:
+    """Converts one revision, or the first and the last of a range."""
+    match undo:
+        case None:
+            return None
+        case int() if undo >= 2:
+            return str(undo)
+        case (int(first), int(last)) if 2 <= first <= last and not isinstance(undo, range):
+            return str(first) if first == last else f"{first}..{last}"
+    raise ValueError(f"invalid undo {undo!r}: expected a revision of 2 or more, or a range of them as (first, last)")
+
+
+def _author_of(author: str | None) -> str | None:
+    if author is not None and (not isinstance(author, str) or not author):
+        raise ValueError(f"invalid author {author!r}: expected the name of a user")
+    return author
+
+
+def _key_or_prefix(key: Text | None, prefix: Text | None) -> dict[str, bytes]:
+    if prefix is not None and key is not None:
+        raise ValueError("prefix and key exclude each other")
+    return {name: _bytes(text) for name, text in (("prefix", prefix), ("key", key)) if text is not None}
 
 
 def _bytes(text: Text) -> bytes:
@@ -1552,6 +1621,8 @@ class _Answer:
     sent: float
     """A time of `_now` before the request was sent."""
     stream: _Stream | None
+    path: str
+    """That of the request, with its query."""
 
     @property
     def endpoint(self) -> _Endpoint:
@@ -1582,8 +1653,8 @@ class _Answer:
     @property
     def reason(self) -> str:
         problem = self.problem
-        text = _detail_of(problem) or self.body.decode("utf-8", "replace").strip()[:500] or "no reason given"
-        reason = f"{text} (HTTP {self.status})"
+        text = _detail_of(problem, self.path) or self.body.decode("utf-8", "replace").strip()[:500]
+        reason = f"{text or 'no reason given'} (HTTP {self.status})"
         no_route = self.code == "path_not_found" or (self.status in (404, 405) and "detail" not in problem)
         if no_route and self.endpoint.path:
             return (
@@ -1807,7 +1878,7 @@ class _Attempt:
                 if not stream:
                     response.close()
                     self.route.pool.give(connection)
-            return _Answer(self.target, response.status, response.headers, body, sent, stream)
+            return _Answer(self.target, response.status, response.headers, body, sent, stream, self._request.path)
 
     def _detach(self) -> bool:
         """Takes the connection out of the reach of `cancel`. Returns False if that came first."""
@@ -2751,9 +2822,14 @@ class Difference:
     change: str
     """One of "created", "changed" and "deleted"."""
     action: str
-    """What a revert does: "restore", "reset", "delete", "skip" for a lease, or "keep" for a later write."""
+    """What a revert does: "restore", "reset", "delete", "skip" for a lease, "keep" for a later write, or "erased".
+
+    With "erased", the revert leaves the key alone, because a value of it was erased. That value is empty here.
+    """
     before: Entry | None
     after: Entry | None
+    last_change: RevisionInfo | None = field(default=None, compare=False)
+    """The last write or deletion of the key up to the newer point; None from a member of version 0.5.0."""
 
     @property
     def key(self) -> str:
@@ -2768,7 +2844,16 @@ class RevertResult:
     reverted: int
     skipped: int
     left: dict[bytes, str]
-    """The keys that were left alone, each with its reason: "changed" or "too_large"."""
+    """The keys that were left alone, each with its reason: "changed", "too_large" or "erased"."""
+
+
+@dataclass(frozen=True)
+class ErasedHistory:
+    """The result of an erasure. It covers the values that were replaced or deleted up to `revision`."""
+
+    revision: int
+    pending_members: tuple[str, ...]
+    """The names of the members that erase the values when they are back."""
 
 
 class Diff:
@@ -2823,29 +2908,28 @@ class _Undo:
         key: Text | None = None,
         since: Point | None = None,
         until: Point | None = None,
-        undo: int | None = None,
+        undo: int | tuple[int, int] | None = None,
+        author: str | None = None,
         only_deleted: bool = False,
         include_leased: bool = False,
         page_size: int = 1000,
     ) -> Diff:
         """Compares a prefix or a `key` at the points `since` and `until` (now), as the plan for a `revert`.
 
-        For the points, see `revision_at`. `undo` replaces `since`: it selects the keys that this one revision changed.
-        `only_deleted` selects those that were deleted in between and are still missing, with their last values. A
-        revert skips keys that had or have a lease, unless `include_leased` is set.
+        For the points, see `revision_at`. `undo` replaces `since`: it selects the changes of one revision, or those of
+        the revisions `(first, last)` with both ends. `author` selects the changes of one user. With either, a revert
+        keeps each key whose last change is not selected. `only_deleted` selects the keys that were deleted in between
+        and are still missing, with their last values. A revert skips keys that had or have a lease, unless
+        `include_leased` is set.
         """
         if (since is None) == (undo is None):
             raise ValueError("diff requires either since or undo")
-        if undo is not None and (not isinstance(undo, int) or undo < 2):
-            raise ValueError(f"invalid undo {undo!r}: expected a revision of 2 or more")
-        if prefix is not None and key is not None:
-            raise ValueError("prefix and key exclude each other")
-        if prefix is None and key is None and undo is None:
-            raise ValueError("diff requires a prefix or a key; the prefix '' means all keys")
+        if prefix is None and key is None and undo is None and author is None:
+            raise ValueError("diff requires a prefix, a key or an author; the prefix '' means all keys")
         selection: dict[str, object] = {
-            "prefix": None if prefix is None else _bytes(prefix),
-            "key": None if key is None else _bytes(key),
-            "undo": undo,
+            **_key_or_prefix(key, prefix),
+            "undo": _revisions_of(undo),
+            "author": _author_of(author),
             "only_deleted": bool(only_deleted),
             "include_leased": bool(include_leased),
         }
@@ -2864,11 +2948,24 @@ class _Undo:
             raise TypeError(f"expected the result of diff(), not {type(diff).__name__}")
         return _revert(self._transport, diff)
 
+    def erase_history(self, key: Text | None = None, *, prefix: Text | None = None) -> ErasedHistory:
+        """Erases the old values of a key or a prefix on all members, so that no undo can bring them back.
+
+        Current values stay, so overwrite or delete a leaked secret first. It needs an administrator, and also compacts
+        the store. After `OutcomeUnknown`, call it again.
+        """
+        if key is None and prefix is None:
+            raise ValueError("erase_history requires a key or a prefix; the prefix '' means all keys")
+        path = "/api/v1/history" + _query(**_key_or_prefix(key, prefix))
+        erased = self._transport.send(_Request("DELETE", path)).json()
+        return ErasedHistory(int(erased["revision"]), tuple(erased["pending_members"]))
+
 
 def _difference_of_json(item: dict[str, Any]) -> Difference:
     key = _field(item, "key")
     before, after = (_entry_of_json(item[side], key) if item.get(side) else None for side in ("before", "after"))
-    return Difference(key, item["change"], item["action"], before, after)
+    last_change = _revision_info_of_json(item["last_change"]) if item.get("last_change") else None
+    return Difference(key, item["change"], item["action"], before, after, last_change)
 
 
 def _revert(transport: _Transport, diff: Diff) -> RevertResult:
@@ -3691,7 +3788,10 @@ class Client(_Undo, _AsyncExit):
     def history(
         self, key: Text, *, limit: int | None = None, stale: bool = False, page_size: int = 100
     ) -> Iterator[Change]:
-        """Returns up to `limit` writes and deletions of a key, newest first, back to the last compaction."""
+        """Returns up to `limit` writes and deletions of a key, newest first, as far back as undo reaches.
+
+        A `stale` history ends at the last compaction.
+        """
         options = {"key_base64": _base64(key), "consistency": "stale" if stale else None}
         _, items = self._pages("/api/v1/history", options, limit, page_size)
         return (_version_of_json(item, _bytes(key)) for item in items)
@@ -3700,7 +3800,7 @@ class Client(_Undo, _AsyncExit):
         """Returns the revision that the store had at a point in time.
 
         A point is a revision, a datetime, a timedelta before now, or a text such as '10:42' or '-5m'. Raises
-        `Compacted` if the point is before the history that the store has.
+        `Compacted` if the point is before all that undo reaches. `get` and `entries` end at the last compaction.
         """
         return int(self._transport.get("/api/v1/revision" + _query(at=_point_of(point)))["revision"])
 
@@ -3737,6 +3837,27 @@ class Client(_Undo, _AsyncExit):
         """
         revision, items = self._pages("/api/v1/kv", _range(prefix, start, end), limit, page_size)
         return revision, (_entry_of_json(item) for item in items)
+
+    def changes(
+        self,
+        prefix: Text | None = None,
+        *,
+        key: Text | None = None,
+        since: Point | None = None,
+        until: Point | None = None,
+        author: str | None = None,
+        limit: int | None = None,
+        page_size: int = 1000,
+    ) -> Iterator[ListedChange]:
+        """Returns up to `limit` changes of a prefix, a `key` or all keys, oldest first, with their times and authors.
+
+        They are those after the point `since` and up to `until`, by default all that undo reaches. For the points, see
+        `revision_at`. Only an administrator may name another user as the `author`.
+        """
+        period = {"from": _point_of(since), "to": _point_of(until)}
+        options = {**_key_or_prefix(key, prefix), **period, "author": _author_of(author)}
+        _, items = self._pages("/api/v1/changes", options, limit, page_size)
+        return (_listed_change_of_json(item) for item in items)
 
     def search(
         self,

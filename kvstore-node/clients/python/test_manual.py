@@ -12,7 +12,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from paxoskv import Client, OutcomeUnknown
+from paxoskv import Client, Compacted, OutcomeUnknown
 
 HERE = Path(__file__).resolve().parent
 ENDPOINTS = os.environ.get("TEST_ENDPOINTS", "")
@@ -68,6 +68,25 @@ class ManualTest(unittest.TestCase):
         with mock.patch.object(client, "put", lose_the_response):
             self.assertTrue(names["claim"](client, "orders/8", put("orders/8", "open")))
         self.assertEqual(2, client.get("orders/8").version)
+
+    def test_undo_outlasts_a_compaction_but_not_an_erasure(self) -> None:
+        with Client(ENDPOINTS) as client:
+            client.put("past/secret", "leaked")
+            good = client.put("past/mode", "safe")
+            client.put("past/mode", "broken")
+            last = client.put("past/secret", "new")
+
+            self.assertEqual((), client.erase_history("past/secret").pending_members)
+
+            self.assertRaises(Compacted, client.get, "past/mode", revision=good)
+            self.assertEqual([False, True], [change.erased for change in client.history("past/secret")])
+            changes = client.changes("past/", since=good, page_size=1)
+            self.assertEqual(["past/mode", "past/secret"], [change.key for change in changes])
+            diff = client.diff(undo=(good + 1, last))
+            plan = [(each.action, each.last_change.revision) for each in diff]
+            self.assertEqual([("reset", good + 1), ("erased", last)], plan)
+            self.assertEqual({b"past/secret": "erased"}, client.revert(diff).left)
+            self.assertEqual(["safe", "new"], [entry.text for entry in client.entries("past/")])
 
     @contextlib.contextmanager
     def recipe(self, name: str):

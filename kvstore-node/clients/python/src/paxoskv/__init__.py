@@ -45,10 +45,10 @@ from ._errors import (
 )
 from ._lease import RenewedLease
 from ._lock import Lock
-from ._model import Change, Entry, Lease, Match, Member, Status
+from ._model import Change, Entry, Lease, ListedChange, Match, Member, RevisionInfo, Status
 from ._store import KVStore
 from ._txn import Compare, Delete, Get, OperationResult, Put, TxnResult
-from ._undo import Diff, Difference, RevertResult
+from ._undo import Diff, Difference, ErasedHistory, RevertResult
 from ._watch import Watch
 
 __version__ = "0.5.0"
@@ -63,11 +63,13 @@ __all__ = [
     "Diff",
     "Difference",
     "Entry",
+    "ErasedHistory",
     "Get",
     "KVError",
     "KVStore",
     "Lease",
     "LeaseLost",
+    "ListedChange",
     "Lock",
     "LockTimeout",
     "Match",
@@ -78,6 +80,7 @@ __all__ = [
     "Put",
     "RenewedLease",
     "RevertResult",
+    "RevisionInfo",
     "Status",
     "TxnResult",
     "Unavailable",

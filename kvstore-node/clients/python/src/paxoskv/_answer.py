@@ -21,6 +21,8 @@ class _Answer:
     sent: float
     """A time of `_now` before the request was sent."""
     stream: _Stream | None
+    path: str
+    """That of the request, with its query."""
 
     @property
     def endpoint(self) -> _Endpoint:
@@ -51,8 +53,8 @@ class _Answer:
     @property
     def reason(self) -> str:
         problem = self.problem
-        text = _detail_of(problem) or self.body.decode("utf-8", "replace").strip()[:500] or "no reason given"
-        reason = f"{text} (HTTP {self.status})"
+        text = _detail_of(problem, self.path) or self.body.decode("utf-8", "replace").strip()[:500]
+        reason = f"{text or 'no reason given'} (HTTP {self.status})"
         no_route = self.code == "path_not_found" or (self.status in (404, 405) and "detail" not in problem)
         if no_route and self.endpoint.path:
             return (

@@ -71,6 +71,30 @@ def _limit_of(limit: int | None) -> int | None:
     return limit
 
 
+def _revisions_of(undo: int | tuple[int, int] | None) -> str | None:
+    """Converts one revision, or the first and the last of a range."""
+    match undo:
+        case None:
+            return None
+        case int() if undo >= 2:
+            return str(undo)
+        case (int(first), int(last)) if 2 <= first <= last and not isinstance(undo, range):
+            return str(first) if first == last else f"{first}..{last}"
+    raise ValueError(f"invalid undo {undo!r}: expected a revision of 2 or more, or a range of them as (first, last)")
+
+
+def _author_of(author: str | None) -> str | None:
+    if author is not None and (not isinstance(author, str) or not author):
+        raise ValueError(f"invalid author {author!r}: expected the name of a user")
+    return author
+
+
+def _key_or_prefix(key: Text | None, prefix: Text | None) -> dict[str, bytes]:
+    if prefix is not None and key is not None:
+        raise ValueError("prefix and key exclude each other")
+    return {name: _bytes(text) for name, text in (("prefix", prefix), ("key", key)) if text is not None}
+
+
 def _bytes(text: Text) -> bytes:
     if isinstance(text, str):
         return text.encode("utf-8")

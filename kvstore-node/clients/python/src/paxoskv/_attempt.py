@@ -141,7 +141,7 @@ class _Attempt:
                 if not stream:
                     response.close()
                     self.route.pool.give(connection)
-            return _Answer(self.target, response.status, response.headers, body, sent, stream)
+            return _Answer(self.target, response.status, response.headers, body, sent, stream, self._request.path)
 
     def _detach(self) -> bool:
         """Takes the connection out of the reach of `cancel`. Returns False if that came first."""

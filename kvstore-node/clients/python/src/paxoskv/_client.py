@@ -12,9 +12,11 @@ from ._arguments import (
     Duration,
     Point,
     Text,
+    _author_of,
     _base64,
     _bytes,
     _if_match,
+    _key_or_prefix,
     _lease_id,
     _limit_of,
     _point_of,
@@ -41,10 +43,12 @@ from ._model import (
     Change,
     Entry,
     Lease,
+    ListedChange,
     Match,
     Status,
     _entry_of_json,
     _lease_of_json,
+    _listed_change_of_json,
     _match_of_json,
     _status_of_json,
     _version_of_json,
@@ -202,7 +206,10 @@ class Client(_Undo, _AsyncExit):
     def history(
         self, key: Text, *, limit: int | None = None, stale: bool = False, page_size: int = 100
     ) -> Iterator[Change]:
-        """Returns up to `limit` writes and deletions of a key, newest first, back to the last compaction."""
+        """Returns up to `limit` writes and deletions of a key, newest first, as far back as undo reaches.
+
+        A `stale` history ends at the last compaction.
+        """
         options = {"key_base64": _base64(key), "consistency": "stale" if stale else None}
         _, items = self._pages("/api/v1/history", options, limit, page_size)
         return (_version_of_json(item, _bytes(key)) for item in items)
@@ -211,7 +218,7 @@ class Client(_Undo, _AsyncExit):
         """Returns the revision that the store had at a point in time.
 
         A point is a revision, a datetime, a timedelta before now, or a text such as '10:42' or '-5m'. Raises
-        `Compacted` if the point is before the history that the store has.
+        `Compacted` if the point is before all that undo reaches. `get` and `entries` end at the last compaction.
         """
         return int(self._transport.get("/api/v1/revision" + _query(at=_point_of(point)))["revision"])
 
@@ -248,6 +255,27 @@ class Client(_Undo, _AsyncExit):
         """
         revision, items = self._pages("/api/v1/kv", _range(prefix, start, end), limit, page_size)
         return revision, (_entry_of_json(item) for item in items)
+
+    def changes(
+        self,
+        prefix: Text | None = None,
+        *,
+        key: Text | None = None,
+        since: Point | None = None,
+        until: Point | None = None,
+        author: str | None = None,
+        limit: int | None = None,
+        page_size: int = 1000,
+    ) -> Iterator[ListedChange]:
+        """Returns up to `limit` changes of a prefix, a `key` or all keys, oldest first, with their times and authors.
+
+        They are those after the point `since` and up to `until`, by default all that undo reaches. For the points, see
+        `revision_at`. Only an administrator may name another user as the `author`.
+        """
+        period = {"from": _point_of(since), "to": _point_of(until)}
+        options = {**_key_or_prefix(key, prefix), **period, "author": _author_of(author)}
+        _, items = self._pages("/api/v1/changes", options, limit, page_size)
+        return (_listed_change_of_json(item) for item in items)
 
     def search(
         self,

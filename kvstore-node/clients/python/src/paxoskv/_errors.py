@@ -17,7 +17,11 @@ class ConditionFailed(KVError):
 
 
 class Compacted(KVError):
-    """The requested revision is no longer available. Read a `snapshot`, then watch from the revision after it."""
+    """The requested point is no longer available.
+
+    Reads and watches end at the last compaction: read a `snapshot`, then watch from the revision after it. `diff`,
+    `revert`, `changes` and `revision_at` reach further, and their message says what has ended the history.
+    """
 
 
 class LockTimeout(KVError):
@@ -58,10 +62,13 @@ _ADVICE = {
     "uri_too_long": "the key is longer than 4 KiB; use txn() for keys of up to 64 KiB",
 }
 
+# These reach beyond a compaction, and the node says how far. A newer revision is no remedy for them.
+_UNDO_PATHS = ("/api/v1/changes", "/api/v1/diff", "/api/v1/history", "/api/v1/revert", "/api/v1/revision")
 
-def _detail_of(problem: dict[str, Any]) -> str:
+
+def _detail_of(problem: dict[str, Any], path: str = "") -> str:
     detail = str(problem.get("detail") or "").removesuffix(": /api/v1/kv/KEY")
-    if problem.get("code") == "compacted":
+    if problem.get("code") == "compacted" and not path.startswith(_UNDO_PATHS):
         finding, stop, reach = detail.partition(". ")
         advice = "; read a newer revision, or call snapshot() and watch from the next one"
         return finding.partition(";")[0] + advice + stop + reach

@@ -46,6 +46,31 @@ class Change:
     """In a history, who made the change; None if the store does not know that, or the client may not."""
     lease_expired: bool = field(default=False, compare=False, repr=False)
     """In a history, whether the store knows that the expiry of a lease deleted the key."""
+    erased: bool = False
+    """In a history, whether the value was erased. The `entry` then has an empty one in its place."""
+
+    @property
+    def key(self) -> str:
+        """The key as text. Raises UnicodeDecodeError if it is not UTF-8."""
+        return self.raw_key.decode("utf-8")
+
+
+@dataclass(frozen=True)
+class RevisionInfo:
+    """A revision, when it was written, and by whom. Its attributes are those of a `Change` in a history."""
+
+    revision: int
+    time: datetime | None
+    user: str | None
+    lease_expired: bool
+
+
+@dataclass(frozen=True)
+class ListedChange(RevisionInfo):
+    """A write or a deletion in a list of changes. `Client.history` has its value."""
+
+    raw_key: bytes
+    deleted: bool
 
     @property
     def key(self) -> str:
@@ -145,8 +170,18 @@ def _match_of_json(item: dict[str, str]) -> Match:
 
 def _version_of_json(item: dict[str, str], key: bytes) -> Change:
     entry = None if item.get("deleted") else _entry_of_json(item, key)
+    revision, time = int(item["mod_revision"]), _time_of_json(item)
     user, expired = item.get("user"), bool(item.get("lease_expired"))
-    return Change(int(item["mod_revision"]), key, entry, _time_of_json(item), user=user, lease_expired=expired)
+    return Change(revision, key, entry, time, user=user, lease_expired=expired, erased=bool(item.get("erased")))
+
+
+def _revision_info_of_json(item: dict[str, str]) -> RevisionInfo:
+    return RevisionInfo(int(item["revision"]), _time_of_json(item), item.get("user"), bool(item.get("lease_expired")))
+
+
+def _listed_change_of_json(item: dict[str, str]) -> ListedChange:
+    origin = _revision_info_of_json(item)
+    return ListedChange(**vars(origin), raw_key=_field(item, "key"), deleted=item["type"] == "delete")
 
 
 def _time_of_json(dated: dict[str, Any]) -> datetime | None:

@@ -1,13 +1,13 @@
-"""Compares keys at two points in time, and writes the older state back."""
+"""Compares keys at two points in time, writes the older state back, and erases old values."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
-from ._arguments import Point, Text, _bytes, _point_of, _query
+from ._arguments import Point, Text, _author_of, _key_or_prefix, _point_of, _query, _revisions_of
 from ._deadline import _Deadline
 from ._errors import KVError, OutcomeUnknown, Unavailable
-from ._model import Entry, _entry_of_json, _field
+from ._model import Entry, RevisionInfo, _entry_of_json, _field, _revision_info_of_json
 from ._request import _Request
 from ._transport import _Transport
 
@@ -22,9 +22,14 @@ class Difference:
     change: str
     """One of "created", "changed" and "deleted"."""
     action: str
-    """What a revert does: "restore", "reset", "delete", "skip" for a lease, or "keep" for a later write."""
+    """What a revert does: "restore", "reset", "delete", "skip" for a lease, "keep" for a later write, or "erased".
+
+    With "erased", the revert leaves the key alone, because a value of it was erased. That value is empty here.
+    """
     before: Entry | None
     after: Entry | None
+    last_change: RevisionInfo | None = field(default=None, compare=False)
+    """The last write or deletion of the key up to the newer point; None from a member of version 0.5.0."""
 
     @property
     def key(self) -> str:
@@ -39,7 +44,16 @@ class RevertResult:
     reverted: int
     skipped: int
     left: dict[bytes, str]
-    """The keys that were left alone, each with its reason: "changed" or "too_large"."""
+    """The keys that were left alone, each with its reason: "changed", "too_large" or "erased"."""
+
+
+@dataclass(frozen=True)
+class ErasedHistory:
+    """The result of an erasure. It covers the values that were replaced or deleted up to `revision`."""
+
+    revision: int
+    pending_members: tuple[str, ...]
+    """The names of the members that erase the values when they are back."""
 
 
 class Diff:
@@ -94,29 +108,28 @@ class _Undo:
         key: Text | None = None,
         since: Point | None = None,
         until: Point | None = None,
-        undo: int | None = None,
+        undo: int | tuple[int, int] | None = None,
+        author: str | None = None,
         only_deleted: bool = False,
         include_leased: bool = False,
         page_size: int = 1000,
     ) -> Diff:
         """Compares a prefix or a `key` at the points `since` and `until` (now), as the plan for a `revert`.
 
-        For the points, see `revision_at`. `undo` replaces `since`: it selects the keys that this one revision changed.
-        `only_deleted` selects those that were deleted in between and are still missing, with their last values. A
-        revert skips keys that had or have a lease, unless `include_leased` is set.
+        For the points, see `revision_at`. `undo` replaces `since`: it selects the changes of one revision, or those of
+        the revisions `(first, last)` with both ends. `author` selects the changes of one user. With either, a revert
+        keeps each key whose last change is not selected. `only_deleted` selects the keys that were deleted in between
+        and are still missing, with their last values. A revert skips keys that had or have a lease, unless
+        `include_leased` is set.
         """
         if (since is None) == (undo is None):
             raise ValueError("diff requires either since or undo")
-        if undo is not None and (not isinstance(undo, int) or undo < 2):
-            raise ValueError(f"invalid undo {undo!r}: expected a revision of 2 or more")
-        if prefix is not None and key is not None:
-            raise ValueError("prefix and key exclude each other")
-        if prefix is None and key is None and undo is None:
-            raise ValueError("diff requires a prefix or a key; the prefix '' means all keys")
+        if prefix is None and key is None and undo is None and author is None:
+            raise ValueError("diff requires a prefix, a key or an author; the prefix '' means all keys")
         selection: dict[str, object] = {
-            "prefix": None if prefix is None else _bytes(prefix),
-            "key": None if key is None else _bytes(key),
-            "undo": undo,
+            **_key_or_prefix(key, prefix),
+            "undo": _revisions_of(undo),
+            "author": _author_of(author),
             "only_deleted": bool(only_deleted),
             "include_leased": bool(include_leased),
         }
@@ -135,11 +148,24 @@ class _Undo:
             raise TypeError(f"expected the result of diff(), not {type(diff).__name__}")
         return _revert(self._transport, diff)
 
+    def erase_history(self, key: Text | None = None, *, prefix: Text | None = None) -> ErasedHistory:
+        """Erases the old values of a key or a prefix on all members, so that no undo can bring them back.
+
+        Current values stay, so overwrite or delete a leaked secret first. It needs an administrator, and also compacts
+        the store. After `OutcomeUnknown`, call it again.
+        """
+        if key is None and prefix is None:
+            raise ValueError("erase_history requires a key or a prefix; the prefix '' means all keys")
+        path = "/api/v1/history" + _query(**_key_or_prefix(key, prefix))
+        erased = self._transport.send(_Request("DELETE", path)).json()
+        return ErasedHistory(int(erased["revision"]), tuple(erased["pending_members"]))
+
 
 def _difference_of_json(item: dict[str, Any]) -> Difference:
     key = _field(item, "key")
     before, after = (_entry_of_json(item[side], key) if item.get(side) else None for side in ("before", "after"))
-    return Difference(key, item["change"], item["action"], before, after)
+    last_change = _revision_info_of_json(item["last_change"]) if item.get("last_change") else None
+    return Difference(key, item["change"], item["action"], before, after, last_change)
 
 
 def _revert(transport: _Transport, diff: Diff) -> RevertResult:
