@@ -792,7 +792,9 @@ paths:
         - Keys
       operationId: getHistory
       summary: List the versions of a key, newest first
-      description: For example, `GET /api/v1/history?key=color`. Versions that compaction has removed are missing.
+      description: >-
+        For example, `GET /api/v1/history?key=color`. The list reaches as far back as an undo, except that a stale read has
+        only the versions that are not compacted.
       parameters:
         - name: key
           in: query
@@ -826,6 +828,7 @@ paths:
               example:
                 revision: '10'
                 compact_revision: '0'
+                oldest_revision: '1'
                 items:
                   - mod_revision: '10'
                     deleted: true
@@ -852,6 +855,207 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '504':
           $ref: '#/components/responses/Unknown'
+    delete:
+      tags:
+        - Keys
+      operationId: eraseHistory
+      summary: Erase the old values of a key or a prefix
+      description: |-
+        Erases the old values from the undo history of all members, as in `DELETE /api/v1/history?key=db/password`. The
+        current values stay, and so do the times and the authors of the changes. The request needs an administrator and a
+        majority of the voters, and is safe to repeat.
+
+        It also compacts the store at its current revision, so watchers that lag behind must start again. For the copies
+        that it does not reach, see src-docs/operations/security.md.
+      parameters:
+        - name: key
+          in: query
+          description: The key. Give either `key` or `prefix`.
+          schema:
+            type: string
+        - name: prefix
+          in: query
+          description: The prefix of the keys. An empty prefix means all keys.
+          schema:
+            type: string
+      responses:
+        '200':
+          description: A majority of the voters has stored the erasure.
+          content:
+            application/json:
+              example:
+                revision: '10'
+                pending_members: []
+              schema:
+                $ref: '#/components/schemas/ErasedHistory'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '414':
+          $ref: '#/components/responses/UriTooLong'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
+  /api/v1/history/keys:
+    get:
+      tags:
+        - Ranges
+      operationId: listPastKeys
+      summary: List keys as they were at a revision, also a compacted one
+      description: |-
+        For example, `GET /api/v1/history/keys?prefix=app/&revision=4`. Unlike `GET /api/v1/kv`, this route reaches as far
+        back as an undo. The user needs permission to read the keys. `GET /api/v1/revision` finds the revision of a time.
+
+        A page can be empty and still have a `cursor`, so continue until a response has none.
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - $ref: '#/components/parameters/Start'
+        - $ref: '#/components/parameters/End'
+        - name: revision
+          in: query
+          description: The revision to read. It is required unless you give `cursor`.
+          schema:
+            type: integer
+            format: int64
+            minimum: 1
+        - name: keys_only
+          in: query
+          description: Omit the values.
+          schema:
+            type: boolean
+            default: false
+        - name: limit
+          in: query
+          description: The maximum number of keys in a page
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 1000
+        - name: cursor
+          in: query
+          description: The `cursor` of the previous page
+          schema:
+            type: string
+      responses:
+        '200':
+          description: A page of keys
+          content:
+            application/json:
+              example:
+                revision: '4'
+                items:
+                  - key: app/color
+                    value: blue
+                    create_revision: '3'
+                    mod_revision: '3'
+                    version: '1'
+              schema:
+                $ref: '#/components/schemas/PastKeys'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '410':
+          $ref: '#/components/responses/Gone'
+        '414':
+          $ref: '#/components/responses/UriTooLong'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
+  /api/v1/changes:
+    get:
+      tags:
+        - Ranges
+      operationId: listChanges
+      summary: List who changed which keys in a period, oldest first
+      description: |-
+        For example, `GET /api/v1/changes?prefix=app/&from=-12h` lists the changes of the last twelve hours, without their
+        values. It reaches as far back as an undo, and fails if a part of the period is unknown. A point is a revision or a
+        time, as in `GET /api/v1/revision`. The user needs permission to read the keys.
+
+        A page can be empty and still have a `cursor`, so continue until a response has none.
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - name: key
+          in: query
+          description: List the changes of one key instead of a prefix.
+          schema:
+            type: string
+        - name: from
+          in: query
+          description: The point after which the list begins. The default is the start of the history.
+          schema:
+            type: string
+        - name: to
+          in: query
+          description: The point at which the list ends. The default is the current revision.
+          schema:
+            type: string
+        - $ref: '#/components/parameters/Author'
+        - name: by_author
+          in: query
+          description: >-
+            Count the changes by author, instead of listing them. Send it with each cursor too, and add up the counts of
+            all pages.
+          schema:
+            type: boolean
+            default: false
+        - name: limit
+          in: query
+          description: The maximum number of changes in a page. It does not apply to `by_author`.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 1000
+        - name: cursor
+          in: query
+          description: The `cursor` of the previous page. It replaces the keys, the points and the author.
+          schema:
+            type: string
+      responses:
+        '200':
+          description: A page of changes
+          content:
+            application/json:
+              example:
+                from_revision: '4'
+                revision: '5'
+                items:
+                  - type: put
+                    key: app/color
+                    revision: '5'
+                    time: '2027-01-09T15:10:10Z'
+                    user: script
+                authors: []
+              schema:
+                $ref: '#/components/schemas/Changes'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '410':
+          $ref: '#/components/responses/Gone'
+        '414':
+          $ref: '#/components/responses/UriTooLong'
+        '429':
+          $ref: '#/components/responses/Overloaded'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '504':
+          $ref: '#/components/responses/Unknown'
   /api/v1/revision:
     get:
       tags:
@@ -860,7 +1064,8 @@ paths:
       summary: Find the revision at a point in time
       description: |-
         Returns the revision that the store had at the point in time `at`, which is required. For example,
-        `GET /api/v1/revision?at=-5m` returns the revision of five minutes ago.
+        `GET /api/v1/revision?at=-5m` returns the revision of five minutes ago. It reaches as far back as an undo, so
+        the revision can be compacted.
 
         That revision includes all writes before the given time, and no later one. A time between two writes of the same
         second fails with `time_unknown`, and a distance then goes back to the start of that second.
@@ -1017,8 +1222,8 @@ paths:
       description: |-
         Lists the keys whose value or lease differs between two points, in the order of the keys, and says what
         `POST /api/v1/revert` would do with each. For example, `GET /api/v1/diff?prefix=app/&from=-5m` shows what has
-        changed in the last five minutes. A point is a revision or a time, as in `GET /api/v1/revision`. The user needs
-        permission to read the keys.
+        changed in the last five minutes. A point is a revision or a time, as in `GET /api/v1/revision`, and can be
+        compacted as long as the undo history has it. The user needs permission to read the keys.
 
         A page also ends after some MiB. It can be empty and still have a `cursor`, so continue until a response has none.
       parameters:
@@ -1035,7 +1240,7 @@ paths:
             type: string
         - name: limit
           in: query
-          description: The maximum number of keys that a page compares from each of the two points
+          description: The maximum number of differences in a page
           schema:
             type: integer
             minimum: 1
@@ -1054,11 +1259,10 @@ paths:
         - name: undo
           in: query
           description: >-
-            A revision, instead of `from`. The diff has only the keys that this revision changed, and compares them with
-            their state before it.
+            A revision such as `5`, or a range such as `5..8`, instead of `from`. The diff has only the keys that these
+            revisions changed, and compares them with their state before the first one.
           schema:
-            type: integer
-            format: int64
+            type: string
         - name: only_deleted
           in: query
           description: >-
@@ -1073,6 +1277,7 @@ paths:
           schema:
             type: boolean
             default: false
+        - $ref: '#/components/parameters/Author'
       responses:
         '200':
           description: A page of differences
@@ -1090,6 +1295,9 @@ paths:
                       create_revision: '11'
                       mod_revision: '11'
                       version: '1'
+                    last_change:
+                      revision: '13'
+                      time: '2027-01-04T18:44:04Z'
                 atomic: true
               schema:
                 $ref: '#/components/schemas/Diff'
@@ -1128,14 +1336,14 @@ paths:
         Each request is safe to repeat, also after a 504. If a write fails after others have succeeded, the response is
         200, and the request with its cursor starts with the failed write.
 
-        The history must contain the older point until the last request. Otherwise the response is 410. The command
+        The undo history must reach the older point until the last request. Otherwise the response is 410. The command
         `paxoskv revert` needs that point only while it plans, and can also read it from an archive.
       parameters:
         - name: prefix
           in: query
           description: >-
-            The prefix of the keys. An empty prefix means all keys. It is required unless you give `key`, `undo` or
-            `cursor`.
+            The prefix of the keys. An empty prefix means all keys. It is required unless you give `key`, `undo`,
+            `author` or `cursor`.
           schema:
             type: string
         - name: to
@@ -1171,17 +1379,17 @@ paths:
         - name: undo
           in: query
           description: >-
-            A revision, instead of `to`. The node reverts only what this revision changed, and keeps later changes. The
-            request needs no other parameter, as in `POST /api/v1/revert?undo=5`.
+            A revision such as `5`, or a range such as `5..8`, instead of `to`. The node reverts only what these revisions
+            changed, and keeps later changes. The request needs no other parameter, as in `POST /api/v1/revert?undo=5`.
           schema:
-            type: integer
-            format: int64
+            type: string
         - name: only_deleted
           in: query
           description: Restore only the keys that were deleted and are still missing. Each gets its last value.
           schema:
             type: boolean
             default: false
+        - $ref: '#/components/parameters/Author'
       responses:
         '200':
           description: What this request has done
@@ -2406,6 +2614,7 @@ paths:
       summary: Remove a member permanently
       description: >-
         If the member is the leader, the cluster transfers the leadership first. The id of the member is never used again.
+        While the other members still copy an undo history that only this member has, the response is `change_in_progress`.
       parameters:
         - $ref: '#/components/parameters/ExpectedEpoch'
       responses:
@@ -2804,7 +3013,7 @@ paths:
       summary: Compact the history
       description: >-
         Removes the revisions before the given one, so that they cannot be read any more. The current value of every key
-        stays. The nodes free the space in the background.
+        stays. The nodes free the space in the background. The undo history keeps the old values.
       requestBody:
         required: true
         content:
@@ -3561,6 +3770,14 @@ components:
         since, the response is 409 `epoch_mismatch`.
       schema:
         type: string
+    Author:
+      name: author
+      in: query
+      description: >-
+        Only the changes of this user. A revert keeps the changes of other users, and each key that another user wrote
+        last. Only an administrator may name another user.
+      schema:
+        type: string
     Start:
       name: start
       in: query
@@ -3657,7 +3874,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     Gone:
-      description: The revision has been compacted.
+      description: The revision has been compacted, or is older than the undo history.
       content:
         application/problem+json:
           schema:
@@ -4286,7 +4503,7 @@ components:
           type: array
           description: >-
             The differences. `before` is the state of a key at the older point, and `after` at the newer one. Each is
-            missing if the key does not exist there.
+            missing if the key does not exist there. `last_change` is its last write or deletion up to the newer point.
           items:
             type: object
             title: Difference
@@ -4305,7 +4522,8 @@ components:
                 type: string
                 description: >-
                   What a revert would do: `restore` a deleted key, `reset` a changed key, `delete` a created key, `skip` a
-                  key because it had or has a lease, or `keep` a key because a revision after `undo` has changed it
+                  key because it had or has a lease, `keep` a key because a write that `undo` or `author` does not select
+                  came last, or nothing (`erased`) because one of the two values is erased, and therefore empty here
               key:
                 type: string
                 description: The key
@@ -4315,6 +4533,8 @@ components:
                 $ref: '#/components/schemas/KeyState'
               after:
                 $ref: '#/components/schemas/KeyState'
+              last_change:
+                $ref: '#/components/schemas/Origin'
         cursor:
           type: string
           description: Send it to get the next page. It is missing on the last page.
@@ -4375,14 +4595,174 @@ components:
               reason:
                 type: string
                 description: >-
-                  `changed` if the key changed after `plan_revision` or `undo`, or `too_large` if it is too large for a
-                  conditional write
+                  `changed` if the key changed after `plan_revision` or after the selected changes, `too_large` if it is
+                  too large for a conditional write, or `erased` if its old value is erased
                 enum:
                   - changed
                   - too_large
+                  - erased
         cursor:
           type: string
           description: Send it to execute the next part. It is missing after the last part.
+    Origin:
+      type: object
+      description: When and by whom a change was made
+      required:
+        - revision
+      properties:
+        revision:
+          type: string
+          description: The revision of the change
+        time:
+          type: string
+          description: The time of the revision, to the second and in RFC 3339. It is missing if it is unknown.
+        user:
+          type: string
+          description: >-
+            The user who made the revision. It is missing if the author is unknown, or if the client may not see
+            this user.
+        lease_expired:
+          type: boolean
+          description: >-
+            `true` if the expiry of a lease is known to have made the revision, which then has no `user`.
+            Otherwise it is missing.
+    Changes:
+      type: object
+      required:
+        - from_revision
+        - revision
+        - items
+        - authors
+      properties:
+        from_revision:
+          type: string
+          description: The changes of this page are after this revision, or continue a revision of the previous page.
+        revision:
+          type: string
+          description: The last revision of the period, which is the same on all pages
+        items:
+          type: array
+          description: The changes, oldest first. It is empty with `by_author`.
+          items:
+            type: object
+            title: ListedChange
+            required:
+              - type
+              - revision
+            properties:
+              type:
+                type: string
+                description: '`put` or `delete`'
+              key:
+                type: string
+                description: The key
+              key_base64:
+                type: string
+              revision:
+                type: string
+                description: The revision of the change
+              time:
+                type: string
+                description: The time of the revision, to the second and in RFC 3339. It is missing if it is unknown.
+              user:
+                type: string
+                description: >-
+                  The user who made the revision. It is missing if the author is unknown, or if the client may not see
+                  this user.
+              lease_expired:
+                type: boolean
+                description: >-
+                  `true` if the expiry of a lease is known to have made the revision, which then has no `user`.
+                  Otherwise it is missing.
+        authors:
+          type: array
+          description: With `by_author`, one entry for each author, whom `first` names. Otherwise it is empty.
+          items:
+            type: object
+            title: AuthorTally
+            required:
+              - puts
+              - deletes
+              - first
+              - last
+            properties:
+              puts:
+                type: integer
+                format: int64
+                description: The number of writes of keys
+              deletes:
+                type: integer
+                format: int64
+                description: The number of deletions of keys
+              first:
+                $ref: '#/components/schemas/Origin'
+              last:
+                $ref: '#/components/schemas/Origin'
+        cursor:
+          type: string
+          description: Send it to get the next page. It is missing on the last page.
+    PastKeys:
+      type: object
+      required:
+        - revision
+        - items
+      properties:
+        revision:
+          type: string
+          description: The revision that the page shows
+        items:
+          type: array
+          description: The keys, in ascending order of their bytes
+          items:
+            type: object
+            title: PastKey
+            required:
+              - create_revision
+              - mod_revision
+              - version
+            properties:
+              key:
+                type: string
+                description: The key
+              key_base64:
+                type: string
+              value:
+                type: string
+                description: The value
+              value_base64:
+                type: string
+              erased:
+                type: boolean
+                description: '`true` if the value is erased. The item then has no value.'
+              create_revision:
+                type: string
+                description: The revision that created the key
+              mod_revision:
+                type: string
+                description: The revision of the key's last write
+              version:
+                type: string
+                description: The number of writes since the key was created
+              lease:
+                type: string
+                description: The id of the key's lease, if it has one
+        cursor:
+          type: string
+          description: Send it to get the next page. It is missing on the last page.
+    ErasedHistory:
+      type: object
+      required:
+        - revision
+        - pending_members
+      properties:
+        revision:
+          type: string
+          description: The values that were replaced or deleted up to this revision are erased.
+        pending_members:
+          type: array
+          description: The names of the members that have not confirmed the erasure, and apply it when they are back
+          items:
+            type: string
     History:
       type: object
       properties:
@@ -4391,7 +4771,10 @@ components:
           description: The store's revision
         compact_revision:
           type: string
-          description: The versions before this revision have been compacted.
+          description: Reads and watches cannot use older revisions.
+        oldest_revision:
+          type: string
+          description: All changes after this revision are known.
         items:
           type: array
           description: The versions, newest first
@@ -4419,6 +4802,9 @@ components:
               deleted:
                 type: boolean
                 description: '`true` if this revision deleted the key. The item then has no value.'
+              erased:
+                type: boolean
+                description: '`true` if the value is erased. The item then has no value.'
               value:
                 type: string
                 description: The value
@@ -5341,6 +5727,8 @@ components:
           description: The highest revision of any member
         history:
           $ref: '#/components/schemas/OldestState'
+        undo:
+          $ref: '#/components/schemas/UndoReach'
         alarms:
           type: array
           items:
@@ -5382,15 +5770,41 @@ components:
         member_id:
           type: string
           description: The id of the member that started the ballot
+    UndoReach:
+      type: object
+      description: How far back undo reaches at this node
+      required:
+        - oldest_revision
+        - limited_by
+        - reason
+        - bytes
+      properties:
+        oldest_revision:
+          type: string
+          description: The oldest revision that you can revert to
+        oldest_time:
+          type: string
+          description: The earliest time that you can revert to, if it is known
+        limited_by:
+          type: string
+          description: >-
+            Why it reaches no further: `retention`, `space`, `damage`, `unrecorded`, `off` if the node keeps no undo
+            history, or `none` if it reaches the empty store
+        reason:
+          type: string
+          description: The same for people, with the remedy
+        bytes:
+          type: string
+          description: The size of the undo history on the disk of this node
     OldestState:
       type: object
-      description: How far the history reaches back
+      description: How far back reads and watches reach
       required:
         - oldest_revision
       properties:
         oldest_revision:
           type: string
-          description: The oldest revision that you can read or revert to
+          description: The oldest revision that you can read or watch from
         oldest_time:
           type: string
           description: The time of that revision, if it is known
@@ -5890,10 +6304,11 @@ components:
         | 409 | `locked` | yes | Another lease owns the lock, or another key blocks it. |
         | 409 | `lease_exists`, `user_exists`, `role_exists` | no | The id or name is taken. |
         | 409 | `too_many_quotas`, `too_many_classes`, `too_many_users`, `too_many_roles`, `too_many_permissions`, `too_many_members` | no | The cluster has the maximum number of these already. |
+        | 409 | `too_many_erasures` | no | Too many keys were erased one by one within `undo.retention`. Erase a prefix that they share. |
         | 409 | `metadata_too_large` | no | Users, roles, quotas and classes have filled their memory. Remove some, or raise the heap of all members. |
         | 409 | `auth_not_enabled` | no | Authentication is disabled, so no login is needed. |
         | 409 | `root_user_not_found`, `root_role_not_granted` | no | Authentication cannot be enabled until the user `root` exists and has the role `root`. |
-        | 409 | `change_in_progress` | yes | The previous change of the members or of the leader is not complete. |
+        | 409 | `change_in_progress` | yes | The previous change of the members or of the leader is not complete, or the other members are still copying the undo history of a member that is being removed. |
         | 409 | `not_caught_up` | yes | The member is lagging or not connected. A retry succeeds once its `lag` is small. |
         | 409 | `epoch_mismatch` | no | The current configuration is not the one in `expected_epoch`. |
         | 409 | `quorum_at_risk` | no | The change could leave the cluster without a quorum. |
@@ -5907,7 +6322,7 @@ components:
         | 409 | `feature_level` | no | The cluster has not reached the feature level for this change. Retry. |
         | 409 | `bootstrap_rejected` | no | The node is not in managed mode, knows a cluster already, or has another member id. |
         | 409 | `time_unknown` | no | The node cannot map this time to a revision, because it lies between two writes of the same second, because a clock jumped around that time, or because no revision has a time yet. A revision works instead. |
-        | 410 | `compacted` | no | The revision or time is older than the history. A list or a watch must start again. |
+        | 410 | `compacted` | no | The revision or time is compacted, or for an undo it is older than the undo history. A list or a watch must start again. |
         | 410 | `session_ended`, `result_released` | unsafe | The client session has ended, or has dropped the result of this write. This attempt did nothing, but the outcome of earlier attempts is unknown. |
         | 412 | `precondition_failed` | no | The condition in `If-Match`, `If-None-Match` or `if_none_created_after` does not hold. |
         | 413 | `too_large`, `key_too_large`, `value_too_large`, `request_too_large` | no | The body, a key, a value, or all keys and values together exceed a size limit. |

@@ -45,6 +45,7 @@ class EveryRouteIT {
             "remove a member");
 
     private static final String NEEDS_LAGGING_NODE = "stale get";
+    private static final String NEEDS_NO_UNDO_HISTORY = "diff from a compacted revision";
     private static final Duration CHANGE_LIMIT = Duration.ofMinutes(1);
     private static final Path CONSOLE = Path.of("target", "classes", "console");
 
@@ -64,6 +65,7 @@ class EveryRouteIT {
                 .toList();
         List<Row> others = rows.stream()
                 .filter(row -> !row.name().equals(NEEDS_LAGGING_NODE))
+                .filter(row -> !row.name().equals(NEEDS_NO_UNDO_HISTORY))
                 .filter(row -> life.stream().noneMatch(step -> haveOneRoute(step, row)))
                 .toList();
         try (Member node = TestCluster.startTlsNode(directory, "n1");

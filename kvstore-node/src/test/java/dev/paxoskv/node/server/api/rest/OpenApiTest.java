@@ -8,6 +8,7 @@ import dev.paxoskv.client.internal.wire.AdminWire;
 import dev.paxoskv.client.internal.wire.FolderPage;
 import dev.paxoskv.client.internal.wire.KeyCount;
 import dev.paxoskv.client.internal.wire.KeyPage;
+import dev.paxoskv.client.internal.wire.PastKeysPage;
 import dev.paxoskv.client.internal.wire.ProblemDetails;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.model.Entry;
@@ -70,6 +71,8 @@ class OpenApiTest extends HttpTestBase {
                             "/api/v1/kv?delimiter=%FF"),
             "GET /api/v1/history",
                     List.of("/api/v1/history?key=a", "/api/v1/history?key=a&limit=1", "/api/v1/history?key=%FF"),
+            "GET /api/v1/history/keys",
+                    List.of("/api/v1/history/keys?revision=NOW", "/api/v1/history/keys?revision=NOW&limit=1"),
             "POST /api/v1/txn", List.of("/api/v1/txn"));
 
     private static final String TRANSACTION = """
@@ -205,6 +208,7 @@ class OpenApiTest extends HttpTestBase {
                     // All routes share the schema of an entry, but only a list has sizes.
                     documented.keySet().removeIf(name -> name.equals("size") || name.endsWith("items[].size"));
                 }
+                documented.remove("items[].erased"); // this store has no undo history, so the records check it
                 compare(route + " answer (see WITHOUT_RECORD)", documented, fieldsOfExamples(route));
             }
         }
@@ -233,6 +237,7 @@ class OpenApiTest extends HttpTestBase {
     void hasTheFieldsOfTheRecordsThatOnlyClientsUse() throws Exception {
         compareWithRecords(document.answer("GET /api/v1/kv"), KeyPage.class, KeyCount.class, FolderPage.class);
         compareWithRecords(document.answer("GET /api/v1/history"), HistoryPage.class);
+        compareWithRecords(document.answer("GET /api/v1/history/keys"), PastKeysPage.class);
         compareWithRecords(document.request("POST /api/v1/txn"), TxnBody.class);
         compareWithRecords(
                 document.request("PUT /api/v1/admin/classes/{name}"),
@@ -264,9 +269,10 @@ class OpenApiTest extends HttpTestBase {
         }
     }
 
-    private static Map<String, String> fieldsOfExamples(String route) throws IOException {
+    private Map<String, String> fieldsOfExamples(String route) throws IOException {
         Map<String, String> fields = new TreeMap<>();
-        for (String target : WITHOUT_RECORD.getOrDefault(route, List.of())) {
+        for (String example : WITHOUT_RECORD.getOrDefault(route, List.of())) {
+            String target = example.replace("NOW", Long.toString(store.applied().revision()));
             String answer = route.startsWith("GET")
                     ? request().accept("application/json").get(target).asString()
                     : jsonRequest().body(TRANSACTION).post(target).asString();

@@ -7,6 +7,7 @@ import dev.paxoskv.node.server.api.rest.openapi.Document;
 import dev.paxoskv.node.server.replica.request.RequestException;
 import dev.paxoskv.node.server.service.TimeException;
 import dev.paxoskv.node.server.service.members.AdminException;
+import dev.paxoskv.node.server.undo.TooManyErasuresException;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.util.Arrays;
@@ -20,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Tests the codes of the REST API: programs depend on them. */
 class ProblemTest {
@@ -99,6 +101,7 @@ class ProblemTest {
                                 Problem.ofRead(new RequestException(RequestException.Kind.UNKNOWN, "")),
                                 Problem.certificateRejected(""),
                                 Problem.of(new IllegalStateException()),
+                                Problem.of(ReflectionSupport.newInstance(TooManyErasuresException.class)),
                                 Problem.ofUnknownChange(),
                                 Problem.bootstrapRejected(""),
                                 Problem.noKey(),
