@@ -60,6 +60,12 @@ class EveryCommandIT {
             }
             compare(tour);
             tour.run("archive retire\nonce compact 3");
+            tour.run("""
+                    history --prefix app/ --since 2 => app/color
+                    history --since 2 --by-author
+                    diff --undo 2..3 --times --authors
+                    erase-history app/color --yes
+                    """);
             snapshots(tour);
             tools(tour, node);
             members(tour, node);

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.server.runtime;
 
+import dev.paxoskv.node.data.undo.UndoDirectory;
+import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.platform.tls.TestCertificates;
@@ -11,9 +13,14 @@ import dev.paxoskv.node.server.replica.space.DataMemory;
 import dev.paxoskv.node.server.service.Turns;
 import dev.paxoskv.node.server.service.metrics.RequestMetrics;
 import dev.paxoskv.node.server.transport.TransportListener.Drop;
+import dev.paxoskv.node.server.undo.Surroundings;
+import dev.paxoskv.node.server.undo.UndoHistory;
+import dev.paxoskv.node.server.undo.UndoOptions;
 import dev.paxoskv.node.server.watch.Watches;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Registers every meter of a node, including those that appear only after an event, for the reference of the metrics. */
 public final class AllMeters {
@@ -34,6 +41,7 @@ public final class AllMeters {
         new RequestMetrics(registry).budget("grpc", "calls", () -> 0, () -> 1);
         CertificateMetrics.register(registry, TestCertificates.NODE.node());
         MemberId peer = new MemberId(2);
+        metrics.undo(undoHistory());
         metrics.fellBack("a checkpoint is not whole");
         metrics.damaged(7);
         metrics.stateDamaged("a block is damaged");
@@ -48,5 +56,22 @@ public final class AllMeters {
         metrics.roundTrip(peer, 1_000);
         LearnerLagTest.observe(new LearnerLag(registry), 0, 1, 1, true);
         new RequestMetrics(registry).recorder("rest", "get").record(RequestMetrics.Outcome.OK, System.nanoTime());
+    }
+
+    /** A history that never starts, so it has no files, and asks no member. */
+    private static UndoHistory undoHistory() {
+        Surroundings around = new Surroundings(
+                new MemberId(1),
+                () -> null,
+                _ -> {},
+                () -> {
+                    throw new UnsupportedOperationException();
+                },
+                (_, _) -> new CompletableFuture<>(),
+                System::currentTimeMillis,
+                System::nanoTime,
+                () -> 0);
+        return new UndoHistory(
+                new UndoDirectory(Path.of("missing")), new ClusterId(1), UndoOptions.OFF, around, Runnable::run);
     }
 }
