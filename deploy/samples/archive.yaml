@@ -18,8 +18,6 @@ spec:
   version: 0.5.0
   storage:
     size: 10Gi
-  config:
-    compaction.retention: 1h # how far back undo reaches without an archive
   archive:
     destination:
       claimName: archive

@@ -9,5 +9,3 @@ spec:
   version: 0.5.0
   storage:
     size: 10Gi
-  config:
-    compaction.retention: 1h # how far back undo reaches without an archive

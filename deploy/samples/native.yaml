@@ -10,5 +10,3 @@ spec:
     variant: Native
   storage:
     size: 10Gi
-  config:
-    compaction.retention: 1h # how far back undo reaches without an archive
