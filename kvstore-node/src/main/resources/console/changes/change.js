@@ -1,18 +1,16 @@
 // What the feed keeps of a change, and the dialog that shows all of it.
 import { html, nothing } from 'lit';
-import { get } from '../core/api.js';
 import { field, folderOf } from '../core/bytes.js';
-import { consistency } from '../core/cluster.js';
-import { plural, time } from '../core/format.js';
+import { plural } from '../core/format.js';
 import { link } from '../core/route.js';
 import { may, ofKey, ofPrefix } from '../core/session.js';
-import { read } from '../core/store.js';
+import { kindOf, versionAt } from '../core/versions.js';
 import { undo } from '../keys/restore.js';
 import { isBinaryObject } from '../values/decoded.js';
-import { diff } from '../values/diff-view.js';
 import { isSecret } from '../values/mask.js';
+import { STYLES, endOfHistory, versionDiff } from '../values/version.js';
 import { ask } from '../widgets/dialog.js';
-import { keyName, madeBy } from '../widgets/names.js';
+import { keyName, madeIn } from '../widgets/names.js';
 import { failure } from '../widgets/states.js';
 import { toast } from '../widgets/toast.js';
 /** @import { Bytes } from '../core/bytes.js' */
@@ -20,8 +18,6 @@ import { toast } from '../widgets/toast.js';
 
 /** The first 100 bytes, and the rest of their last character. */
 const PREVIEW = /^[^]{0,100}[\x80-\xbf]{0,3}/;
-
-export const STYLES = { created: 'ok', changed: 'accent', deleted: 'critical' };
 
 /**
  * @typedef {{ number: number, time?: string, size: number, folder: Bytes }} Revision `folder` contains all its keys
@@ -47,23 +43,25 @@ export function changeOf(revision, json) {
   return { revision, key, preview, kind: json.type === 'delete' ? 'deleted' : json.version === '1' ? 'created' : 'changed' };
 }
 
-/** @param {Change} change @param {Bytes} watched the prefix of the feed */
-export async function inspect({ revision, kind, key }, watched) {
+/**
+ * @param {Bytes} key @param {{ number: number, folder: Bytes, size?: number }} revision
+ * @param {Bytes} watched the prefix of the list
+ */
+export async function inspect(key, revision, watched) {
   try {
-    const [before, after, author] = await Promise.all([
-      kind === 'created' ? null : read(key, { revision: revision.number - 1 }),
-      kind === 'deleted' ? null : read(key, { revision: revision.number }),
-      get('revision', { at: revision.number, consistency: consistency() }).catch(() => ({})),
-    ]);
+    const version = await versionAt(key, revision.number);
+    if (Number(version?.mod_revision) !== revision.number || !version) throw new Error(`This change is too old. ${endOfHistory()}`);
+    const kind = kindOf(version);
+    const previous = kind === 'created' ? undefined : await versionAt(key, revision.number - 1);
     const prefix = revision.folder.startsWith(watched) ? revision.folder : watched;
-    const mayRevert = revision.size > 1 && may('write', ofPrefix(prefix));
+    const mayRevert = revision.size !== 1 && may('write', ofPrefix(prefix));
     const isChosen = await ask({
       title: keyName(key),
       isWide: true,
-      body: () => html`<p><span class="badge ${STYLES[kind]}">${kind}</span>${madeBy(author)} in revision ${revision.number}${revision.time ? `, at ${time(revision.time)}` : ''}.
+      body: () => html`<p><span class="badge ${STYLES[kind]}">${kind}</span>${madeIn({ ...version, revision: version.mod_revision })}.
           <a href=${link('keys', { key, tab: 'history' })}>See its history</a></p>
-        ${diff(key, before?.value, after?.value)}
-        ${mayRevert ? html`<p>This revision has changed ${plural(revision.size, 'key')}.
+        ${versionDiff(key, version, previous)}
+        ${mayRevert ? html`<p>${revision.size ? `This revision has changed ${plural(revision.size, 'key')}.` : nothing}
           <a href=${link('changes', { view: 'revert', prefix, undo: revision.number })}>Undo this revision…</a></p>` : nothing}`,
       action: may('write', ofKey(key)) ? () => 'Undo for this key…' : undefined,
     });

@@ -1,12 +1,14 @@
 import { html, nothing } from 'lit';
 import { field } from '../core/bytes.js';
 import { count, plural, time } from '../core/format.js';
+import { link } from '../core/route.js';
 import { revisions, watch } from '../core/watch.js';
+import { STYLES } from '../values/version.js';
 import { Element } from '../widgets/element.js';
 import { keyName } from '../widgets/names.js';
 import { empty, failure, loading, notice } from '../widgets/states.js';
 import { Viewport } from '../widgets/viewport.js';
-import { STYLES, changeOf, inspect, revisionOf } from './change.js';
+import { changeOf, inspect, revisionOf } from './change.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { RevisionJson } from '../core/watch.js' */
 /** @import { Change } from './change.js' */
@@ -15,7 +17,7 @@ const MAX_ROWS = 2000;
 const MAX_LEASED = 20_000;
 const RENDER_MILLIS = 250;
 
-/** How many past revisions the feed begins with. The node sends their values too, so it is not the whole history. */
+/** How many past revisions the feed begins with. The node sends their values too, so it is not all that a watch reaches. */
 const PAST_REVISIONS = 1000;
 const PAST_REVISIONS_FOR_DELETIONS = 20_000;
 
@@ -126,12 +128,13 @@ class Feed extends Element {
       <div class="change heading" aria-hidden="true"><span>Time</span><span>Revision</span><span>Change</span><span>Key</span><span>Value</span></div>
       <div class="viewport" role="group" aria-label="Changes">
         ${this.#shown.length ? this.#viewport.render(this.#shown, (change) => change, (change) => this.#row(change))
-          : empty(this.onlyDeleted ? 'No deleted keys' : 'No changes yet', 'They appear here as they happen.')}
+          : empty(this.onlyDeleted ? 'No recent deletions' : 'No recent changes', 'They appear here as they happen.')}
       </div>
       <footer>
         <span><span class="dot ${error ? 'degraded' : this.isPaused ? '' : 'ok'}"></span>${state}</span>
         <span class="muted" id="received">${plural(this.#total, 'change')} since revision ${this.#first}${this.#total > MAX_ROWS ? `; the newest ${count(MAX_ROWS)} are shown` : ''}</span>
-        ${this.#first > this.#oldest ? html`<button class="plain" @click=${() => this.#follow(Infinity)}>Read the whole history</button>` : nothing}
+        ${this.#first > this.#oldest ? html`<button class="plain" @click=${() => this.#follow(Infinity)}>Read back to the last compaction</button>` : nothing}
+        <a href=${link('changes', { view: 'period', prefix: this.path, only_deleted: this.onlyDeleted || undefined })}>Earlier ${this.onlyDeleted ? 'deletions' : 'changes'}</a>
         <button class="plain" @click=${() => (this.isPaused = !this.isPaused)}>${this.isPaused ? 'Resume' : 'Pause'}</button>
       </footer>`;
   }
@@ -139,7 +142,7 @@ class Feed extends Element {
   /** @param {Change} change */
   #row(change) {
     const { revision, kind, key, preview } = change;
-    return html`<button class="change row" @click=${() => inspect(change, this.path)}>
+    return html`<button class="change row" @click=${() => inspect(key, revision, this.path)}>
       <span class="muted cut" title=${time(revision.time)}>${time(revision.time)}</span>
       <span class="muted">${revision.number}</span>
       <span><span class="badge ${STYLES[kind]}">${kind}</span></span>

@@ -9,14 +9,23 @@ import { keyName } from '../widgets/names.js';
 import { empty } from '../widgets/states.js';
 import { tabs } from '../widgets/table.js';
 import './feed.js';
+import './period.js';
 import './reach.js';
 import './revert.js';
 
-/** @param {Record<string, string>} fields */
-const paramsOf = ({ prefix, to, only_deleted }) =>
-  ({ prefix: fromTyped(prefix), to: to ? fromTyped(to.trim()) : undefined, only_deleted: only_deleted || undefined });
+/** The fields in which spaces at the ends mean nothing. */
+const TRIMMED = ['to', 'undo', 'since', 'until', 'author', 'only_deleted'];
 
-/** Parameters: `prefix`; the `view`, which is `deleted` or `revert`; for a revert, the point `to` and `only_deleted`, or the revision to `undo`. */
+/** @param {Record<string, string | undefined>} fields */
+const paramsOf = (fields) => ({
+  prefix: fromTyped(fields.prefix ?? ''),
+  ...Object.fromEntries(TRIMMED.map((name) => [name, fromTyped(fields[name]?.trim() ?? '') || undefined])),
+});
+
+/**
+ * Parameters: `prefix`, and the `view`, which is `deleted`, `period` or `revert`. A period has the points `since` and `until`, and a
+ * revert has the point `to` or the revisions to `undo`. Both have `author` and `only_deleted`.
+ */
 class ChangesPage extends Page {
   /** Counts submissions, so that the same preview can be made again. */
   #attempt = 0;
@@ -29,19 +38,27 @@ class ChangesPage extends Page {
     if (changed.has('params') && link('', changed.get('params')) !== link('', this.params)) this.#entered = undefined;
   }
 
-  /** @param {{ currentTarget: HTMLFormElement }} event */
-  #onInput({ currentTarget }) {
+  /** @param {{ currentTarget: HTMLFormElement, target: HTMLInputElement }} event */
+  #onInput({ currentTarget, target }) {
     this.#entered = fieldsOf(currentTarget);
+    // These two exclude each other.
+    if (target.name === 'to') this.#entered.undo = '';
+    if (target.name === 'undo') this.#entered.to = '';
     this.requestUpdate();
   }
 
   render() {
     const { view = 'all', prefix = prefixes('read')[0] ?? '', to, undo, only_deleted } = this.params;
-    const ofUrl = { prefix: typed(prefix), to: typed(to ?? ''), only_deleted: only_deleted ? 'true' : '' };
+    /** @type {Record<string, string>} */
+    const ofUrl = {
+      ...Object.fromEntries(TRIMMED.map((name) => [name, typed(this.params[name] ?? '')])),
+      prefix: typed(prefix),
+      only_deleted: only_deleted ? 'true' : '',
+    };
     const form = this.#entered ?? ofUrl;
     const isWithdrawn = view === 'revert' && Boolean(to || undo) && link('', paramsOf(form)) !== link('', paramsOf(ofUrl));
     /** @type {[string, string][]} */
-    const views = [['all', 'All changes'], ['deleted', 'Deleted keys'], ['revert', mayWriteSomething() ? 'Revert' : 'Compare']];
+    const views = [['all', 'All changes'], ['deleted', 'Deleted keys'], ['period', 'Period'], ['revert', mayWriteSomething() ? 'Revert' : 'Compare']];
     /** @param {Record<string, string>} fields */
     const show = (fields) => {
       go('changes', { view, ...paramsOf(fields) });
@@ -54,28 +71,51 @@ class ChangesPage extends Page {
         ${tabs(view, views.map(([id, title]) => [id, title, link('changes', { view: id, prefix })]))}
         <form class="filters" @submit=${submitted(show)} @input=${this.#onInput}>
           <label>Prefix <input type="search" name="prefix" class="key" placeholder="all keys" spellcheck="false" .value=${form.prefix}></label>
-          ${view === 'revert' ? html`<label>Back to <input name="to" required spellcheck="false" placeholder="-5m, a revision, or a time" .value=${form.to}></label>
-            <label class="check"><input type="checkbox" name="only_deleted" value="true" .checked=${Boolean(form.only_deleted)}> Only deleted keys</label>` : nothing}
+          ${filtersOf(view, form)}
           <button>${view === 'revert' ? 'Preview' : 'Show'}</button>
         </form>
         ${isWithdrawn ? empty('The form has changed', 'Choose Preview to see what a revert would do with it.')
-          : keyed(link('', { view, prefix, to, undo, only_deleted, attempt: this.#attempt }), this.#content(view, prefix, to))}
+          : keyed(link('', { ...this.params, prefix, attempt: this.#attempt }), this.#content(view, prefix))}
       </section>`;
   }
 
-  /** @param {string} view @param {string} prefix @param {string | undefined} to */
-  #content(view, prefix, to) {
+  /** @param {string} view @param {string} prefix */
+  #content(view, prefix) {
     if (!may('read', ofPrefix(prefix))) {
       const choices = prefixes('read').map((each) => html` <a href=${link('changes', { view, prefix: each })}>${keyName(each)}</a>`);
       return empty('You may not read all keys with this prefix', choices.length ? html`Choose${choices}` : 'None of your roles may read a prefix.');
     }
+    const { to, undo, since, until, author, only_deleted } = this.params;
+    if (view === 'period') {
+      return html`<kv-period .path=${prefix} .since=${since && pointOf(since)} .until=${until && pointOf(until)} .author=${author}
+        .onlyDeleted=${Boolean(only_deleted)}></kv-period>`;
+    }
     if (view !== 'revert') return html`<kv-feed .path=${prefix} .onlyDeleted=${view === 'deleted'}></kv-feed>`;
-    const { undo, only_deleted } = this.params;
-    if (to || undo) return html`<kv-revert .path=${prefix} .point=${to && pointOf(to)} .undo=${undo} .onlyDeleted=${Boolean(only_deleted)}></kv-revert>`;
+    if (to || undo) {
+      const revisions = undo ? undo.split('..').map((each) => pointOf(each.trim())).join('..') : undefined;
+      return html`<kv-revert .path=${prefix} .point=${to && pointOf(to)} .undo=${revisions} .author=${author}
+        .onlyDeleted=${Boolean(only_deleted)}></kv-revert>`;
+    }
     return empty('Go back to an earlier state', html`Enter <code>-2m</code>, a revision, or a time such as
       <code>${time(Date.now() - (Date.now() % 60_000))}</code>. You see every difference before anything is written.
       <kv-reach .path=${prefix}></kv-reach>`);
   }
+}
+
+/** The fields of a view beside the prefix. @param {string} view @param {Record<string, string | undefined>} form */
+function filtersOf(view, form) {
+  /** @param {string} label @param {string} name @param {string} placeholder */
+  const input = (label, name, placeholder, isRequired = false) => html`<label>${label}
+    <input name=${name} spellcheck="false" placeholder=${placeholder} ?required=${isRequired} .value=${form[name] ?? ''}></label>`;
+  /** @param {string} label */
+  const selection = (label) => html`${input('Author', 'author', 'anybody')}
+    <label class="check"><input type="checkbox" name="only_deleted" value="true" .checked=${Boolean(form.only_deleted)}> ${label}</label>`;
+  if (view === 'period') {
+    return html`${input('Since', 'since', '-12h, a revision, or a time')} ${input('Until', 'until', 'now')} ${selection('List only deletions')}`;
+  }
+  if (view !== 'revert') return nothing;
+  return html`${input('Back to', 'to', '-5m, a revision, or a time', !form.undo)} ${input('Or undo', 'undo', 'revisions such as 42 or 42..57')}
+    ${selection('Only deleted keys')}`;
 }
 
 customElements.define('kv-changes', ChangesPage);

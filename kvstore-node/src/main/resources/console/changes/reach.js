@@ -1,13 +1,16 @@
 import { html, nothing } from 'lit';
 import { get } from '../core/api.js';
-import { ago, time } from '../core/format.js';
+import { loadStatus } from '../core/cluster.js';
+import { ago, sentence, time } from '../core/format.js';
+import { versionsOf } from '../core/versions.js';
 import { Element } from '../widgets/element.js';
 
-/** Says how far back undo reaches, and how to extend that. It needs only the permission to read its prefix. */
+/** Says how far back undo reaches, and why. It needs only the permission to read its prefix. */
 class Reach extends Element {
   static properties = { path: {} };
 
-  #oldest = '';
+  /** @type {{ oldest_revision: string | number, oldest_time?: string, reason?: string } | undefined} */
+  #reach;
 
   constructor() {
     super();
@@ -17,20 +20,23 @@ class Reach extends Element {
 
   connectedCallback() {
     super.connectedCallback();
-    this.#load().catch(() => undefined).finally(() => this.requestUpdate()); // the advice holds without the point
+    this.#load().catch(() => undefined).finally(() => this.requestUpdate()); // a preview would show the error
   }
 
   async #load() {
-    const page = await get('history', { key_base64: btoa(`${this.path}\0`), limit: 1 });
-    const revision = Math.max(1, Number(page.compact_revision));
-    this.#oldest = `revision ${revision}`;
-    const dated = await get('revision', { at: revision });
-    if (dated.time) this.#oldest += ` (${time(dated.time)}, ${ago(dated.time)})`;
+    this.#reach = (await loadStatus())?.undo;
+    if (this.#reach) return;
+    // A proxy may not route the status.
+    const { oldest } = await versionsOf(`${this.path}\0`, undefined, 1);
+    this.#reach = { oldest_revision: oldest };
+    this.#reach.oldest_time = (await get('revision', { at: oldest })).time;
   }
 
   render() {
-    return html`${this.#oldest ? `Undo reaches back to ${this.#oldest}.` : nothing} To keep more history, raise
-      <code>compaction.retention</code> and <code>compaction.max-revisions</code> on all members, or start <code>paxoskv archive run</code>.`;
+    if (!this.#reach) return nothing;
+    const { oldest_revision: revision, oldest_time: since, reason } = this.#reach;
+    return html`Undo reaches back to revision ${revision}${since ? ` (${time(since)}, ${ago(since)})` : ''}.
+      ${reason ? sentence(reason) : html`<code>paxoskv status</code> says what limits it.`}`;
   }
 }
 

@@ -1,7 +1,7 @@
 import { html, nothing } from 'lit';
 import { get, send } from '../core/api.js';
 import { cluster } from '../core/cluster.js';
-import { count, duration, size, time } from '../core/format.js';
+import { count, duration, sentence, size, time } from '../core/format.js';
 import { Poll } from '../core/poll.js';
 import { go, link } from '../core/route.js';
 import { session } from '../core/session.js';
@@ -62,13 +62,13 @@ function summary(status) {
 }
 
 /** @param {Status} status */
-function restorable({ history, members: all }) {
+function restorable({ undo, members: all }) {
   const seen = all.flatMap(({ status }) => (status?.archiver ? [Number(status.archiver.seen_millis_ago)] : []));
   const archive = seen.length ? `archiver seen ${duration(Math.min(...seen) / 1000)} ago` : 'no archiver seen';
-  const revision = `revision ${count(history?.oldest_revision ?? 1)}`;
-  return history?.oldest_time
-    ? tile('Revert reaches back to', time(history.oldest_time), `${revision} · ${archive}`)
-    : tile('Revert reaches back to', revision, archive);
+  if (!undo) return tile('Revert reaches back to', '–', archive);
+  const revision = `revision ${count(undo.oldest_revision)}`;
+  const details = html`${undo.oldest_time ? `${revision} · ` : ''}${archive}`;
+  return tile('Revert reaches back to', html`<span title=${sentence(undo.reason)}>${undo.oldest_time ? time(undo.oldest_time) : revision}</span>`, details);
 }
 
 /** @param {Member} member */

@@ -37,7 +37,7 @@ import { get } from './api.js';
  * @property {number} reachable_voters
  * @property {number} quorum
  * @property {string} revision
- * @property {{ oldest_revision: string, oldest_time?: string }} [history]
+ * @property {{ oldest_revision: string, oldest_time?: string, limited_by: string, reason: string }} [undo] how far back undo reaches
  * @property {Alarm[]} alarms
  * @property {Alarm[]} [notices]
  * @property {Member[]} members
@@ -59,6 +59,9 @@ export async function loadStatus(signal) {
 
 /** A full cluster has a quorum. It rejects only what adds data. */
 export const isFull = () => Boolean(cluster.status?.alarms.some(({ code, severity }) => code === 'no_space' && severity === 'critical'));
+
+/** Whether the node is known to keep no undo history. That shows only after its first compaction. */
+export const lacksUndoHistory = () => cluster.status?.undo?.limited_by === 'off';
 
 /** Without a quorum, the console shows what its node has. The shell says so. */
 export const consistency = () => (cluster.status?.health === 'unavailable' && !isFull() ? 'stale' : undefined);

@@ -1,6 +1,7 @@
 // Deletes the keys of a prefix in one revision, and only if the dialog has counted each of them.
 import { html, nothing } from 'lit';
 import { get, hasCode, send } from '../core/api.js';
+import { lacksUndoHistory } from '../core/cluster.js';
 import { fromTyped, typed } from '../core/escapes.js';
 import { plural } from '../core/format.js';
 import { link } from '../core/route.js';
@@ -11,6 +12,10 @@ import { toast } from '../widgets/toast.js';
 /** @import { Bytes } from '../core/bytes.js' */
 
 const ALSO_NEWER = 'Also delete keys that were created after this count';
+
+const undoLimit = () => (lacksUndoHistory()
+  ? 'This node keeps no undo history, so you can undo this only until the next compaction'
+  : 'You can undo this as long as the history has it, by default for up to seven days');
 
 /** Counts the keys, and the leases among the first ones. @param {Bytes} prefix */
 async function survey(prefix) {
@@ -38,7 +43,7 @@ function confirmDeletion(prefix, shown) {
     title: () => `Delete ${plural(shown.count, 'key')}?`,
     body: () => html`${refusal ? notice('warning', refusal) : nothing}
       <p>This deletes every key that starts with ${keyName(prefix)}. </p>
-      ${notice('warning', html`You can undo this only until the history is compacted, by default after five minutes or a million revisions,
+      ${notice('warning', html`${undoLimit()},
         and later only from an archive or a snapshot. <strong>An undo does not bring back keys with a lease</strong>: ${shown.leased} of ${shown.listed < shown.count ? 'the first ' : ''}${plural(shown.listed, 'key')} here.`)}
       <label><span>Type <code>${typed(prefix)}</code> to confirm</span><input name="prefix" class="key" autocomplete="off" spellcheck="false"></label>
       ${refusal ? html`<label class="check"><input type="checkbox" name="newer"> ${ALSO_NEWER}</label>` : nothing}`,

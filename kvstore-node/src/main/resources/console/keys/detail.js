@@ -59,7 +59,7 @@ class Detail extends Page {
     if (!may('read', ofKey(key))) return empty('You may not read this key', 'The page Access shows what you may do.');
     if (tab === 'history') return html`<kv-history .key=${key} .newest=${entry?.mod_revision}></kv-history>`;
     if (entry) return html`<kv-value .key=${key} .value=${entry.value}></kv-value>`;
-    return empty('This key does not exist', html`If it was deleted recently, <a href=${this.#link('history')}>its history</a> still has the value.`);
+    return empty('This key does not exist', html`If it was deleted, <a href=${this.#link('history')}>its history</a> may still have the value.`);
   }
 }
 

@@ -1,7 +1,7 @@
 // What takes the disk space of the members: current data, history and log.
 import { html, nothing } from 'lit';
 import { send } from '../core/api.js';
-import { cluster } from '../core/cluster.js';
+import { cluster, lacksUndoHistory } from '../core/cluster.js';
 import { size } from '../core/format.js';
 import { session } from '../core/session.js';
 import { ask } from '../widgets/dialog.js';
@@ -14,8 +14,11 @@ function compact() {
   const revision = cluster.status?.revision;
   return ask({
     title: 'Compact the history?',
-    body: () => html`<p>This removes all versions that were replaced or deleted up to revision ${revision}. Current data stays.</p>
-      ${notice('warning', 'Afterwards, only an archive or a backup can undo an earlier change. Watchers that lag must read their keys again.')}`,
+    body: () => html`<p>This removes from the store all versions that were replaced or deleted up to revision ${revision}. Current data stays.
+        Watchers that lag must read their keys again.</p>
+      ${lacksUndoHistory() ? notice('warning', 'This node keeps no undo history. Afterwards, only an archive or a backup can undo an earlier change.')
+        : notice('warning', html`The undo history keeps the old values, and <code>paxoskv erase-history</code> erases them there. If it is
+          turned off, or the node is ephemeral, only an archive or a backup can undo an earlier change afterwards.`)}`,
     action: () => 'Compact',
     isDangerous: true,
     run: async () => {

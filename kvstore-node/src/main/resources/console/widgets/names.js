@@ -2,6 +2,7 @@
 import { html } from 'lit';
 import { fromText, prefixEnd } from '../core/bytes.js';
 import { pieces } from '../core/escapes.js';
+import { time } from '../core/format.js';
 import { link } from '../core/route.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { KeyRange } from '../core/session.js' */
@@ -21,6 +22,9 @@ export const name = (text) => html`<bdi>${visible(fromText(text))}</bdi>`;
 
 /** Says who made a change, after a space; nothing if that is unknown. @param {Author} [author] */
 export const madeBy = ({ user, lease_expired } = {}) => (user ? html` by <strong>${name(user)}</strong>` : lease_expired ? ' by the expiry of a lease' : '');
+
+/** Says who made a change and when, after a space. @param {import('../core/versions.js').Origin} origin */
+export const madeIn = (origin) => html`${madeBy(origin)} in revision ${origin.revision}${origin.time ? `, at ${time(origin.time)}` : ''}`;
 
 /** @param {Bytes} key */
 export const keyLink = (key) => html`<a href=${link('keys', { key })}>${keyName(key)}</a>`;

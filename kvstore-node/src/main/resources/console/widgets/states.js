@@ -7,7 +7,7 @@ import { name } from './names.js';
 
 /** @type {Record<string, string | undefined>} */
 const ADVICE = {
-  compacted: 'For older revisions, use an archive or a snapshot: paxoskv revert --archive, or paxoskv snapshot get.',
+  compacted: 'For revisions before the undo history, use an archive or a snapshot: paxoskv revert --archive, or paxoskv snapshot get.',
   cross_site_request: 'A proxy must pass on the header Host unchanged. In nginx: proxy_set_header Host $http_host;',
   not_routed: 'A proxy in front of the node may not route this path.',
   no_leader: 'The page Cluster shows what is wrong.',

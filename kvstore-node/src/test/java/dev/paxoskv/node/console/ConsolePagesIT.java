@@ -100,7 +100,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         open("keys?folder=gone/");
         browser.click("button", "Delete prefix");
         browser.awaitText("dialog h2", "Delete 3 keys?");
-        assertThat(browser.text("dialog .notice")).contains("five minutes", "0 of 3 keys");
+        assertThat(browser.text("dialog .notice")).contains("seven days", "0 of 3 keys");
         browser.type("dialog input", "gone", Keys.ENTER);
         assertThat(browser.count(CONFIRM + ":disabled")).isOne();
         browser.press("dialog input", "/");
@@ -471,34 +471,24 @@ class ConsolePagesIT extends ConsoleTestBase {
     }
 
     @Test
-    void compactsAndStillRevertsToTheOldestTimeThatItShows() {
+    void compactsAndStillRevertsToAnEarlierRevision() {
         api.put("space/key", new byte[200_000]);
+        long first = node.revision();
         api.put("space/key", new byte[102_400]);
         open("usage");
         browser.awaitText("#sizes", "100 KiB");
         browser.awaitText("#space", "History");
 
         browser.click("#space button", "Compact");
+        browser.awaitText("dialog", "The undo history keeps the old values");
         confirm("Compact");
 
-        assertThat(api.send("GET", "history?key_base64=c3BhY2Uva2V5", "")).containsOnlyOnce("mod_revision");
-
-        open("changes?view=revert&undo=2");
-        browser.awaitText("kv-revert", "--undo 2 --archive");
-        browser.awaitText("kv-reach", "Undo reaches back to revision");
-        open("changes?view=revert&prefix=space/&to=1&only_deleted=true");
-        browser.awaitText("kv-revert", "--prefix space/ --to 1 --only-deleted --archive");
-        open("cluster");
-        browser.awaitText(".tile:last-child strong", ":");
-        String oldest = browser.text(".tile:last-child strong");
-        open("changes?view=revert&prefix=space/");
-        browser.type("input[name=to]", oldest, Keys.ENTER);
-        browser.await("the oldest time can be used", () -> {
-            if (browser.count("kv-revert .notice") > 0) {
-                browser.click("button", "Preview");
-            } // it can be a second ahead
-            return browser.text("kv-revert").contains("Nothing to revert");
-        });
+        assertThat(new JsonObject(api.send("GET", "history?key=space/key", "")).getString("compact_revision"))
+                .isEqualTo(Long.toString(first + 1));
+        open("changes?view=revert&prefix=space/&to=" + first);
+        browser.click("kv-revert button", "Revert 1 key");
+        confirm("Revert");
+        assertThat(api.bytes("space/key")).hasSize(200_000);
     }
 
     @Test
@@ -533,6 +523,8 @@ class ConsolePagesIT extends ConsoleTestBase {
 
             assertThat(api.bytes("proxied/key")).asString().isEqualTo("old");
             assertThat(browser.text("main")).doesNotContain("does not answer");
+            browser.click(".tabs a", "Revert");
+            browser.awaitText("kv-reach", "Undo reaches back to revision 1");
             open("cluster");
         }
     }
