@@ -7,7 +7,7 @@ public final class MissingHistoryException extends RuntimeException {
 
     /** The changes after a revision are needed. */
     MissingHistoryException(long revision) {
-        this("revision " + revision, revision, Long.MIN_VALUE);
+        this("the state at revision " + revision, revision, Long.MIN_VALUE);
     }
 
     /** The changes from a time on are needed. */

@@ -154,7 +154,7 @@ public final class RevertCommand extends ClientCommand {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--namespace and --crd select their keys: omit KEY, --prefix, --all, --undo, --author, --only-deleted, --atomic,"
-                            + " --include-leased and --authors");
+                            + " --include-leased, --times and --authors");
         }
         if (resume == null && !ofKubernetes && !keys.namesKeys()) {
             throw new CommandFailure(

@@ -46,7 +46,7 @@ public record Reach(long revision, @Nullable Long millis, Cut.Cause cause, long 
         return switch (cause) {
             case NONE -> "the store was empty before";
             case OFF ->
-                "this member keeps no undo history, so a compaction removes old values. To keep them from now on, use the engine mvstore with an undo.retention above 0";
+                "this member keeps no undo history, so a compaction removes old values. To keep them from now on, set undo.retention above 0, on a member with a data directory";
             case RETENTION ->
                 "earlier changes are older than undo.retention. To keep more from now on, raise it on all members";
             case SPACE ->
