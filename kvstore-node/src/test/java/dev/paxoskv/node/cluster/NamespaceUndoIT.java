@@ -107,12 +107,7 @@ class NamespaceUndoIT {
                 long deleted = cluster.awaitLeader().revision();
                 await(
                         "the API server has compacted the deletion",
-                        () -> cluster.members().stream()
-                                .allMatch(member -> member.http()
-                                                .status()
-                                                .path("compact_revision")
-                                                .asLong()
-                                        > deleted));
+                        () -> cluster.members().stream().allMatch(member -> isCompacted(member.http(), deleted)));
 
                 for (Member member : cluster.members()) {
                     member.process().kill();
@@ -157,6 +152,10 @@ class NamespaceUndoIT {
                  'spec': {'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '1Gi'}}}}]}}""".formatted(PODS.formatted("db")));
         api.create(SHOP + "/services", """
                 {'metadata': {'name': 'web'}, 'spec': {'type': 'NodePort', 'selector': {'app': 'web'}, 'ports': [{'port': 80}]}}""");
+    }
+
+    private static boolean isCompacted(HttpNode http, long revision) {
+        return http.send(http.request("/api/v1/kv/any?revision=" + revision)).statusCode() == 410;
     }
 
     private String revert(String... selection) {

@@ -51,8 +51,8 @@ class AuthorsOfChangesTest extends HttpTestBase {
     private static List<String> changes(String query) {
         return items(
                 json(as("root").get("/api/v1/changes?" + query)),
-                item -> item.getJsonObject("origin").getString("revision") + " "
-                        + item.getJsonObject("origin").getString("user") + " " + item.getString("type") + " "
+                item -> item.getString("revision") + " "
+                        + item.getString("user") + " " + item.getString("type") + " "
                         + item.getString("key"));
     }
 
