@@ -106,6 +106,6 @@ public record HistoryTimes(History history) {
                 .findFirst()
                 .orElseGet(() -> history.storedOrigin(Math.max(2, oldest)).millis()); // no write has made revision 1
         // the state at the start of that second is older, and may be unknown
-        return millis == 0 ? OptionalLong.empty() : OptionalLong.of(millis / 1000 * 1000 + (oldest > 1 ? 1000 : 0));
+        return millis == 0 ? OptionalLong.empty() : OptionalLong.of(millis / 1000 * 1000 + 1000);
     }
 }

@@ -98,6 +98,7 @@ final class PastReads {
         return new TimeException(
                 TimeException.Kind.BEFORE_START,
                 missing.getMessage() + " is before the history, which reaches back to revision " + reach.revision()
-                        + (millis == null ? "" : " and " + Instant.ofEpochMilli(millis)) + ": " + reach.reason());
+                        + (millis == null ? "" : " and " + Instant.ofEpochMilli(millis)) + ": "
+                        + (reach.revision() == 1 ? Reach.EMPTY_BEFORE : reach.reason()));
     }
 }

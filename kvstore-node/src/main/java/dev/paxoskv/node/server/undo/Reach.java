@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of the undo history on the disk
  */
 public record Reach(long revision, @Nullable Long millis, Cut.Cause cause, long bytes) {
+    /** Why a history that begins with the first write reaches no further. */
+    public static final String EMPTY_BEFORE = "the store was empty before";
+
     static Reach of(History history, Cut.Cause cause, long bytes) {
         OptionalLong start = new HistoryTimes(history).start();
         long oldest = history.oldest();
         return new Reach(
                 oldest,
                 start.isPresent() ? Long.valueOf(start.getAsLong()) : null,
-                oldest == 1 ? Cut.Cause.NONE : cause,
+                oldest == 1 && cause != Cut.Cause.OFF ? Cut.Cause.NONE : cause,
                 bytes);
     }
 
@@ -44,7 +47,7 @@ public record Reach(long revision, @Nullable Long millis, Cut.Cause cause, long 
     /** Says what has ended the history, and what would extend it. */
     public String reason() {
         return switch (cause) {
-            case NONE -> "the store was empty before";
+            case NONE -> EMPTY_BEFORE;
             case OFF ->
                 "this member keeps no undo history, so a compaction removes old values. To keep them from now on, set undo.retention above 0, on a member with a data directory";
             case RETENTION ->

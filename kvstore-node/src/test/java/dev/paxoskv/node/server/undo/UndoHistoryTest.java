@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,18 @@ class UndoHistoryTest {
         first().start();
         cluster.settle();
         assertEndsAt(first(), 2, Cut.Cause.RETENTION);
+    }
+
+    @Test
+    void hasAStateAtTheTimeThatItNamesAsItsStart() {
+        cluster.pass(Duration.ofMillis(300));
+        writeSegment();
+        writeSegment();
+
+        long start = Objects.requireNonNull(reach(first()).millis());
+
+        assertThat(new HistoryTimes(first().history()).at(start)).contains(new RevisionTimes.Found(2));
+        assertThat(new HistoryTimes(first().history()).at(start - 1000)).isEmpty();
     }
 
     @Test
