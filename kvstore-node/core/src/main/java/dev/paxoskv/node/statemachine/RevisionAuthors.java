@@ -4,6 +4,7 @@ import dev.paxoskv.node.statemachine.store.BinaryReader;
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
 import dev.paxoskv.node.statemachine.store.LazyBytes;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,7 @@ final class RevisionAuthors {
         return find(pages, oldestRevision, revision);
     }
 
-    private static Author find(TreeMap<Long, AuthorPage> pages, long oldest, long revision) {
+    private static Author find(NavigableMap<Long, AuthorPage> pages, long oldest, long revision) {
         Map.Entry<Long, AuthorPage> page = pages.floorEntry(revision);
         return page == null || revision < oldest
                 ? Author.UNKNOWN
@@ -85,10 +86,10 @@ final class RevisionAuthors {
 
     /** The authors from a revision on. */
     final class Known {
-        private final TreeMap<Long, AuthorPage> shared;
+        private final NavigableMap<Long, AuthorPage> shared;
         private final long from;
 
-        private Known(TreeMap<Long, AuthorPage> shared, long from) {
+        private Known(NavigableMap<Long, AuthorPage> shared, long from) {
             this.shared = shared;
             this.from = from;
         }

@@ -51,6 +51,10 @@ final class ChangeListOptions {
     @Option(names = "--by-author", description = "Count the changes by author, instead of listing them.")
     private boolean byAuthor;
 
+    boolean isByAuthor() {
+        return byAuthor;
+    }
+
     boolean isGiven() {
         return since != null || until != null || author != null || byAuthor;
     }

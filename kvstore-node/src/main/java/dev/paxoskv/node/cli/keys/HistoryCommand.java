@@ -87,6 +87,9 @@ public final class HistoryCommand extends ClientCommand {
 
     @Override
     public Integer call() {
+        if (changes.isByAuthor() && limit != Long.MAX_VALUE) {
+            throw new CommandFailure(ExitCode.USAGE, "--by-author counts all changes of the period: omit --limit");
+        }
         if (limit < 1) {
             throw new CommandFailure(ExitCode.USAGE, "invalid --limit " + limit + ": expected 1 or more");
         }

@@ -1,21 +1,29 @@
 package dev.paxoskv.node.server.service;
 
 import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
+import dev.paxoskv.node.server.replica.request.RequestException;
 import dev.paxoskv.node.server.undo.Reach;
 import dev.paxoskv.node.server.undo.UndoHistory;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.undo.History;
 import dev.paxoskv.node.undo.MissingHistoryException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** How services read the past of keys: from the store, and before its compacted revision from the undo history. Thread-safe. */
 final class PastReads {
+    /** After a start or an erasure, the history is whole again within these pauses, unless it has to be copied. */
+    private static final int RETRIES = 5;
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
     private final Access access;
     private final Supplier<@Nullable UndoHistory> undo;
 
@@ -31,17 +39,34 @@ final class PastReads {
 
     /** Runs a read of revisions, times and authors, on the threads for long reads. */
     <T> CompletableFuture<T> ofChanges(RequestContext request, Consistency consistency, Function<History, T> reader) {
-        return explained(access.readLong(request, consistency, view -> {
-            view.authorization().requireLogin();
-            return reader.apply(history(request, view));
-        }));
+        return patiently(
+                RETRIES,
+                () -> access.readLong(request, consistency, view -> {
+                    view.authorization().requireLogin();
+                    return reader.apply(history(request, view));
+                }));
     }
 
     /** The same for a linearizable read of values that were replaced after a revision. */
     <T> CompletableFuture<T> ofValues(RequestContext request, long after, Function<History, T> reader) {
-        return explained(stateForValues(request, after)
-                .thenCompose(view -> access.list(
-                        request, OptionalLong.empty(), view, state -> reader.apply(history(request, state)))));
+        return patiently(
+                RETRIES,
+                () -> stateForValues(request, after)
+                        .thenCompose(view -> access.list(
+                                request, OptionalLong.empty(), view, state -> reader.apply(history(request, state)))));
+    }
+
+    private <T> CompletableFuture<T> patiently(int retries, Supplier<CompletableFuture<T>> read) {
+        UndoHistory files = undo();
+        boolean mayPass = retries > 0 && files != null && files.isIncomplete();
+        return explained(read.get())
+                .exceptionallyCompose(failure -> mayPass
+                                && failure.getCause() instanceof RequestException rejected
+                                && rejected.kind() == RequestException.Kind.NOT_SERVING
+                        ? new CompletableFuture<Boolean>()
+                                .completeOnTimeout(true, PAUSE.toMillis(), TimeUnit.MILLISECONDS)
+                                .thenComposeAsync(_ -> patiently(retries - 1, read))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Returns a state whose {@link #history} shows no erased value after a revision. An erasure ends with a compaction. */

@@ -57,7 +57,7 @@ public record Reach(long revision, @Nullable Long millis, Cut.Cause cause, long 
             case DAMAGE -> "a file with earlier changes was damaged";
 
             case UNRECORDED ->
-                "earlier changes were not recorded, as before a restore or an upgrade, while the undo history was turned off, or while the disk was too slow";
+                "earlier changes were not recorded, as before a restore or an upgrade, during a rollback, while the undo history was turned off, or while the disk was too slow; or their files were deleted";
         };
     }
 
