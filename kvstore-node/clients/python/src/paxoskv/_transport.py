@@ -49,7 +49,8 @@ class _Transport:
         return seconds if self.timeout is None else min(seconds, self.timeout)
 
     def get(self, path: str) -> Any:
-        return self.send(_Request("GET", path)).json()
+        headers = {"X-KV-Erased": "mark"} if path.startswith(("/api/v1/diff", "/api/v1/history")) else {}
+        return self.send(_Request("GET", path, headers=headers)).json()
 
     def send(self, request: _Request) -> _Answer:
         """Returns the response of the first member that can serve the request. The response may be an error."""

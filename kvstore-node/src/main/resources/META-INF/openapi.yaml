@@ -820,6 +820,7 @@ paths:
           schema:
             type: string
         - $ref: '#/components/parameters/Consistency'
+        - $ref: '#/components/parameters/Erased'
       responses:
         '200':
           description: A page of versions
@@ -1278,6 +1279,7 @@ paths:
             type: boolean
             default: false
         - $ref: '#/components/parameters/Author'
+        - $ref: '#/components/parameters/Erased'
       responses:
         '200':
           description: A page of differences
@@ -3708,6 +3710,16 @@ components:
       schema:
         type: boolean
         default: false
+    Erased:
+      name: X-KV-Erased
+      in: header
+      description: >-
+        With `mark`, the response has erased values too, which you must not take for empty ones. Without it, a list of
+        versions ends before the first erased one, and a diff with one fails with 410.
+      schema:
+        type: string
+        enum:
+          - mark
     OnceHeader:
       name: X-KV-Once
       in: header

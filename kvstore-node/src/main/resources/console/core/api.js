@@ -74,7 +74,7 @@ export function queryString(query) {
  */
 export async function open(method, path, { query = {}, json, body, headers, signal }) {
   // With X-Requested-With, a 401 does not offer Basic, for which the browser would open a dialog.
-  const all = new Headers({ 'Accept': 'application/json', 'X-Requested-With': 'fetch', ...headers });
+  const all = new Headers({ 'Accept': 'application/json', 'X-Requested-With': 'fetch', 'X-KV-Erased': 'mark', ...headers });
   const authorization = credentials.header();
   if (authorization && !all.has('Authorization')) all.set('Authorization', authorization);
   if (json) all.set('Content-Type', 'application/json');

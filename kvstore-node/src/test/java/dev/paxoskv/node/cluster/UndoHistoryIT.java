@@ -2,6 +2,7 @@ package dev.paxoskv.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.main.CommandLineRun;
 import java.nio.charset.StandardCharsets;
@@ -111,6 +112,15 @@ class UndoHistoryIT {
                 assertThat(one.done("history db/password")).contains("new").doesNotContain(SECRET);
                 assertThat(one.done("diff db/port --from 3 -o wide")).isEqualTo("changed\tdb/port\t1\t2\n");
             }
+            HttpNode plain = down.http(); // as a client that does not know erasures
+            JsonNode versions = plain.ask("/api/v1/history?key=db/password");
+            assertThat(versions.path("items")).hasSize(1);
+            assertThat(versions.path("oldest_revision").asText()).isEqualTo("2");
+            assertThat(plain.send(plain.request("/api/v1/diff?undo=4")).statusCode())
+                    .isEqualTo(410);
+            assertThat(plain.send(plain.request("/api/v1/diff?undo=5")).statusCode())
+                    .isEqualTo(200);
+            assertThat(shell.done("history db/password")).contains("2\t\\erased");
             assertThat(shell.run("revert db/password --to 3 --yes").exitCode()).isEqualTo(ExitCode.CONFLICT);
             assertThat(shell.done("get db/password")).isEqualTo("new");
         }

@@ -143,6 +143,8 @@ class AuthorsOfChangesTest extends HttpTestBase {
                     .as(options)
                     .isEqualTo(ExitCode.USAGE);
         }
+        assertThat(paxoskv("history --by-author --limit 2").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertProblem(as("root").header("X-KV-Erased", "yes").get("/api/v1/diff?undo=4"), 400, "bad_request");
         assertProblem(as("root").get("/api/v1/diff?undo=7..4"), 400, "bad_request");
         assertProblem(as("root").get("/api/v1/diff?undo=4..10"), 400, "future_revision");
         assertProblem(as("root").get("/api/v1/changes?from=8&to=4"), 400, "bad_request");

@@ -18,7 +18,7 @@ public final class KeyCalls {
     public static final Call LIST = Call.get(KV);
     public static final Call DELETE_ALL = Call.write("DELETE", KV);
     public static final Call WATCH = Call.get("/api/v1/watch");
-    public static final Call DIFF = Call.get("/api/v1/diff");
+    public static final Call DIFF = withErased(Call.get("/api/v1/diff"));
     public static final Call REVERT = Call.write("POST", "/api/v1/revert").repeatable();
 
     public static final Call ERASE_HISTORY =
@@ -100,7 +100,12 @@ public final class KeyCalls {
     }
 
     public static Call history(Bytes key) {
-        return Call.get("/api/v1/history").with("key", key);
+        return withErased(Call.get("/api/v1/history").with("key", key));
+    }
+
+    /** Says that the caller tells an erased value from an empty one. Servers without erasures ignore a header. */
+    private static Call withErased(Call read) {
+        return read.header("X-KV-Erased", "mark");
     }
 
     /** Lists keys as they were at a revision, as far back as undo reaches. */

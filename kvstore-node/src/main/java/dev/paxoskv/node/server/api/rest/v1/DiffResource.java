@@ -56,8 +56,10 @@ public class DiffResource {
                         "limit",
                         "cursor");
         int limit = ListRequest.limit(target, Reverts.MAX_KEYS, Reverts.MAX_KEYS);
+        boolean marksErased = ErasedHeader.isSent(http);
         return comparison(exchange, target)
-                .thenCompose(rest -> reverts.diff(exchange.context(), rest.plan(), limit, page -> encode(rest, page)));
+                .thenCompose(rest ->
+                        reverts.diff(exchange.context(), rest.plan(), limit, page -> encode(rest, page, marksErased)));
     }
 
     private CompletableFuture<PagedRevert> comparison(Exchange exchange, RequestTarget target) {
@@ -69,7 +71,10 @@ public class DiffResource {
         return RevertParameters.plan(reverts, exchange, "from", to);
     }
 
-    private static DiffPage encode(PagedRevert revert, Comparison.Page page) {
+    private static DiffPage encode(PagedRevert revert, Comparison.Page page, boolean marksErased) {
+        if (!marksErased && page.differences().stream().anyMatch(Difference::isErased)) {
+            throw ErasedHeader.missing();
+        }
         PagedRevert rest = revert.previewed(page);
         return new DiffPage(
                 revert.plan().older(),

@@ -53,7 +53,9 @@ public class HistoryResource {
         byte[] key = key(target.requireOnly("key", RequestTarget.KEY_BASE64, "limit", "cursor", "consistency"));
         long from = target.positive("cursor", Long.MAX_VALUE);
         int limit = ListRequest.limit(target, DEFAULT_LIMIT, ListRequest.MAX_LIMIT);
-        return histories.versions(context(http), key, from, target.consistency(), versions -> page(versions, limit));
+        boolean marksErased = ErasedHeader.isSent(http);
+        return histories.versions(
+                context(http), key, from, target.consistency(), versions -> page(versions, limit, marksErased));
     }
 
     /** Returns a page of the keys at a revision. */
@@ -111,16 +113,18 @@ public class HistoryResource {
         });
     }
 
-    private static byte[] page(Histories.Versions versions, int limit) {
+    private static byte[] page(Histories.Versions versions, int limit, boolean marksErased) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         return Json.object(out, json -> {
             json.writeStringField("revision", Long.toString(versions.revision()));
             json.writeStringField("compact_revision", Long.toString(versions.compactRevision()));
-            json.writeStringField("oldest_revision", Long.toString(versions.oldestRevision()));
+
             json.writeArrayFieldStart("items");
-            Items items = new Items(json, out, limit);
+            Items items = new Items(json, out, limit, marksErased);
             versions.reader().accept(items);
             json.writeEndArray();
+            json.writeStringField(
+                    "oldest_revision", Long.toString(Math.max(versions.oldestRevision(), items.withheld)));
             if (items.next != 0) {
                 json.writeStringField("cursor", Long.toString(items.next));
             }
@@ -131,12 +135,17 @@ public class HistoryResource {
     private static final class Items implements KeyVersions.Receiver {
         private final JsonGenerator json;
         private final ByteArrayOutputStream out;
+        private final boolean marksErased;
         private int left;
+
+        /** The revision of the erased version before which the list ends; 0 for none. */
+        private long withheld;
 
         /** The revision of the first version after the page; 0 for none. */
         private long next;
 
-        Items(JsonGenerator json, ByteArrayOutputStream out, int limit) {
+        Items(JsonGenerator json, ByteArrayOutputStream out, int limit, boolean marksErased) {
+            this.marksErased = marksErased;
             this.json = json;
             this.out = out;
             left = limit;
@@ -144,6 +153,10 @@ public class HistoryResource {
 
         @Override
         public boolean take(Origin origin, @Nullable OldValue value) {
+            if (!marksErased && value != null && value.isErased()) {
+                withheld = origin.revision();
+                return false;
+            }
             if (left-- == 0 || out.size() >= MemoryPlan.ofProcess().pageBytes()) {
                 next = origin.revision();
                 return false;
