@@ -30,6 +30,7 @@ final class Checkpointer {
 
     private final NodeStorage storage;
     private final DiskWriter disk;
+    private final LogWait logWait;
     private final CheckpointPolicy policy;
     private final LongSupplier nanoTime;
     private final Supplier<LogTail.Wanted> wanted;
@@ -75,6 +76,7 @@ final class Checkpointer {
         this.reclaim = reclaim;
         this.storage = storage;
         this.disk = disk;
+        this.logWait = new LogWait(disk::barrier);
         this.policy = policy;
         this.nanoTime = nanoTime;
         this.wanted = wanted;
@@ -114,7 +116,7 @@ final class Checkpointer {
 
     /**
      * Makes a checkpoint if one is due. Called after each group, so that a node that catches up does not keep everything in
-     * memory.
+     * memory. While the disk hangs, the checkpoint is postponed as long as memory lasts.
      */
     void runIfDue(StateMachine machine) {
         if (storage.isCheckpointRunning()) {
@@ -122,9 +124,12 @@ final class Checkpointer {
         }
         long journaled = storage.journaledBytes();
         long now = nanoTime.getAsLong();
-        boolean needed = abandoned || storage.wantsCheckpoint();
-        if (needed || policy.due(journaled, now) || reclaim.isCheckpointDue(journaled)) {
-            run(machine);
+        if (storage.wantsCheckpoint()) {
+            reportFailure(save(machine));
+        } else if (abandoned || policy.due(journaled, now) || reclaim.isCheckpointDue(journaled)) {
+            if (logWait.awaitDurable()) {
+                reportFailure(begin(machine));
+            }
         } else if (policy.isIdle(now)) {
             storage.releaseBuffers();
         }
@@ -136,16 +141,12 @@ final class Checkpointer {
      */
     void saveLogIfDue() {
         if (storage.wantsCheckpoint() || (abandoned && reclaim.isCheckpointDue(storage.journaledBytes()))) {
-            var _ = storage.checkpointLog().whenComplete((done, failure) -> {
-                if (failure != null) {
-                    onFailure.accept(failure);
-                }
-            });
+            reportFailure(storage.checkpointLog());
         }
     }
 
-    private void run(StateMachine machine) {
-        var _ = save(machine).whenComplete((done, failure) -> {
+    private void reportFailure(CompletableFuture<Void> checkpoint) {
+        var _ = checkpoint.whenComplete((done, failure) -> {
             if (failure != null) {
                 onFailure.accept(failure);
             }

@@ -4,6 +4,7 @@ import dev.paxoskv.node.data.storage.NodeStorage;
 import dev.paxoskv.node.paxos.model.LogRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -14,6 +15,7 @@ final class HangingStorage extends StorageAround {
     private boolean hangs;
     private int largestBatch;
     private volatile boolean savedAheadOfLog;
+    private final AtomicInteger checkpoints = new AtomicInteger();
 
     HangingStorage(NodeStorage delegate) {
         super(delegate);
@@ -39,6 +41,11 @@ final class HangingStorage extends StorageAround {
         }
     }
 
+    /** The number of checkpoints that have begun. */
+    int checkpoints() {
+        return checkpoints.get();
+    }
+
     /** Whether a checkpoint had slots that the log did not have. */
     boolean hasSavedAheadOfLog() {
         return savedAheadOfLog;
@@ -46,6 +53,7 @@ final class HangingStorage extends StorageAround {
 
     @Override
     public CompletableFuture<Void> checkpoint(long appliedSlot) {
+        checkpoints.incrementAndGet();
         savedAheadOfLog |= appliedSlot > log().lastSlot();
         return super.checkpoint(appliedSlot);
     }

@@ -115,6 +115,31 @@ class HungDiskTest {
         assertThat(disk.hasSavedAheadOfLog()).isFalse();
     }
 
+    /** Small writes, so that the member's memory lasts. The other members' checkpoints show that one is due. */
+    @Test
+    void dueCheckpointDoesNotStopTheApplier() {
+        int follower = (leader() + 1) % 3;
+        Replica hung = nodes.get(follower);
+        HangingStorage healthy = disks.get((follower + 1) % 3);
+        awaitReady(hung);
+        put(hung, "journaled");
+        disks.get(follower).hang(true);
+
+        int enough = healthy.checkpoints() + 3;
+        while (healthy.checkpoints() < enough) {
+            assertThat(hung.write(Operation.Put.of(new byte[1], new byte[1])).join())
+                    .isInstanceOf(Reply.PutReply.class);
+            Await.nextCheck();
+        }
+
+        int postponed = disks.get(follower).checkpoints();
+        releaseDisk(follower);
+        while (disks.get(follower).checkpoints() == postponed) {
+            Await.nextCheck();
+        }
+        assertThat(disks.get(follower).hasSavedAheadOfLog()).isFalse();
+    }
+
     @Test
     void memberThatLagsBecauseOfItsDiskIsNotReady() {
         int follower = (leader() + 1) % 3;

@@ -45,7 +45,7 @@ class DriverMutationTest {
                         2),
                 new Defect(
                         "a checkpoint does not wait for the log",
-                        new Patch("server/replica/Checkpointer.java", "disk.barrier().join();", ""),
+                        new Patch("server/replica/Checkpointer.java", "logWait.awaitDurable()", "true"),
                         1),
                 new Defect(
                         "votes leave before they are written",

@@ -52,8 +52,13 @@ public final class DiskWriter implements Worker.Task {
 
     /** Waits for a {@link #barrier()}, and returns whether it was reached in time. */
     public boolean awaitBarrier(Duration limit) {
+        return await(barrier(), limit);
+    }
+
+    /** The same for a barrier that the caller keeps. */
+    public static boolean await(CompletableFuture<Void> barrier, Duration limit) {
         try {
-            barrier().get(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS);
+            barrier.get(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException | ExecutionException | CancellationException late) {
             return false;
