@@ -63,7 +63,8 @@ final class HostilePeers {
                         () -> new Message.Heartbeat(ballot(), number(), slot(), number()),
                         () -> new Message.HeartbeatAck(ballot(), number(), slot(), slot(), number(), flag(), flag()),
                         () -> new Message.ElectionRequest(number()),
-                        () -> new Message.ElectionReply(number(), ballot(), ballot(), flag(), slot()),
+                        () -> new Message.ElectionReply(
+                                number(), ballot(), ballot(), flag(), slot(), new Message.Health(flag(), slot())),
                         () -> new Message.FetchChosen(slot(), (int) number()),
                         () -> page(slot()),
                         () -> new Message.TimeoutNow(ballot()),

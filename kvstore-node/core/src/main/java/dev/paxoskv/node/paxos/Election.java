@@ -3,6 +3,7 @@ package dev.paxoskv.node.paxos;
 import dev.paxoskv.node.paxos.ElectionCause.Reason;
 import dev.paxoskv.node.paxos.message.Message.ElectionReply;
 import dev.paxoskv.node.paxos.message.Message.ElectionRequest;
+import dev.paxoskv.node.paxos.message.Message.Health;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -11,8 +12,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +74,9 @@ final class Election {
     private final LeaderPauses pauses;
     private final Supplier<@Nullable Reason> ownReason;
     private final Map<MemberId, Peer> peers = new TreeMap<>();
+    /** The members whose host has refused a connection since their last response. */
+    private final Set<MemberId> ended = new TreeSet<>();
+
     private final TreeMap<Long, Long> askedAt = new TreeMap<>();
     private Ballot leader = Ballot.ZERO;
     private Ballot highestSeen = Ballot.ZERO;
@@ -78,6 +84,7 @@ final class Election {
     private long round;
     private long askedAllAt;
     private boolean quorumConnected;
+    private boolean overdue = true;
 
     /** When the leader was last known to be serving, or became the leader. */
     private long servedAt = NEVER;
@@ -133,6 +140,26 @@ final class Election {
         return quorumConnected;
     }
 
+    /** Whether the responses that make this node quorum-connected are missing or late. It may still wait for them. */
+    boolean isOverdue() {
+        return overdue;
+    }
+
+    /** Whether the other voters could be a majority with a leader: too few of them are known to be down or without one. */
+    boolean othersMayServe(Configuration configuration) {
+        List<MemberId> others = new ArrayList<>(configuration.voters());
+        others.remove(outbox.self());
+        others.removeAll(ended);
+        for (MemberId member : heard(now)) {
+            Peer peer = peers.get(member);
+            if (peer != null
+                    && (!peer.reply.quorumConnected() || peer.reply.health().overdue())) {
+                others.remove(member);
+            }
+        }
+        return configuration.isMajority(others);
+    }
+
     /**
      * Whether a leader should stop. It reports at once that it does not hear a majority, so that other members can replace it.
      * But it leads for another election timeout, because lost packets may have delayed the responses.
@@ -159,6 +186,7 @@ final class Election {
             leader = ballot;
             servedAt = now;
             quorumConnected = true;
+            overdue = false;
         }
     }
 
@@ -193,8 +221,9 @@ final class Election {
         }
     }
 
-    void onRequest(MemberId from, ElectionRequest request, long chosenUpTo) {
-        outbox.send(from, new ElectionReply(request.round(), highestSeen, leader, quorumConnected, chosenUpTo));
+    void onRequest(MemberId from, ElectionRequest request, long chosenUpTo, long applied) {
+        Health health = new Health(overdue, Math.max(0, chosenUpTo - applied));
+        outbox.send(from, new ElectionReply(request.round(), highestSeen, leader, quorumConnected, chosenUpTo, health));
         // at most once in a tick: two members can take each other for the leader
         if (from.equals(leader.member()) && isCalm() && askedAt.lastEntry().getValue() < now) {
             ask(List.of(from));
@@ -207,6 +236,7 @@ final class Election {
      */
     void onConnectionRefused(MemberId member) {
         outbox.roundTrips().forget(member);
+        ended.add(member);
         if (member.equals(leader.member())) {
             servedAt = NEVER;
             peers.remove(member);
@@ -224,6 +254,7 @@ final class Election {
             pauses.answered(from, from.equals(leader.member()), asked, before.heardAt, now);
         }
         peers.put(from, answered(before, reply, asked));
+        ended.remove(from);
         outbox.roundTrips().answered(from, asked, now);
         follow(reply.leader());
         // a response with a lower ballot is from before the leader's election, or from a restarted member: ignore it
@@ -257,6 +288,7 @@ final class Election {
     boolean tick(Configuration configuration, SortedSet<MemberId> activeMembers, boolean leading, long tick) {
         now = tick;
         peers.keySet().retainAll(activeMembers);
+        ended.retainAll(activeMembers);
         outbox.roundTrips().retain(activeMembers);
         if (configuration.epoch() != epoch) {
             epoch = configuration.epoch();
@@ -265,6 +297,7 @@ final class Election {
         boolean wasQuorumConnected = quorumConnected;
         quorumConnected =
                 leader.member().equals(outbox.self()) ? leading && servesMajority(configuration) : hearsLeader();
+        overdue = !quorumConnected || !wasServedLately(configuration);
         if (wasQuorumConnected && !quorumConnected) {
             disconnectedSince = now;
         }
@@ -323,6 +356,12 @@ final class Election {
     private boolean servesMajority(Configuration configuration) {
         boolean isNew = now - Math.max(servedAt, inForceSince) <= tuning.electionTicks();
         return isNew || configuration.isMajority(heard(now, this::patienceWithStalls));
+    }
+
+    private boolean wasServedLately(Configuration configuration) {
+        return now - servedAt <= tuning.overdueTicks()
+                || (leader.member().equals(outbox.self())
+                        && configuration.isMajority(heard(now, _ -> tuning.overdueTicks())));
     }
 
     private boolean isElectionDue(Configuration configuration) {

@@ -32,8 +32,10 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member of a Multi-Paxos group, as a pure state machine. It receives inputs ({@link Input}) and returns effects for its
@@ -60,6 +62,7 @@ public final class PaxosNode {
     private final Proposer proposer;
     private final Election election;
     private final BallotHistory history;
+    private final ObstacleDetector obstacles;
     private long now;
     private Effect.Role reportedRole = Effect.Role.FOLLOWER;
     private Ballot reportedLeader = Ballot.ZERO;
@@ -94,6 +97,7 @@ public final class PaxosNode {
         this.history = new BallotHistory(tuning);
         this.election = new Election(tuning, outbox, history, proposer::reasonToLeave);
 
+        this.obstacles = new ObstacleDetector(tuning, election, outbox.disk());
         election.noteBallot(recovered.promised());
     }
 
@@ -180,6 +184,16 @@ public final class PaxosNode {
         return election.isQuorumConnected();
     }
 
+    /** Why this node cannot make progress while other members may; null if nothing shows that. */
+    public @Nullable Obstacle obstacle() {
+        return obstacles.obstacle();
+    }
+
+    /** The state machine has applied all slots up to this one. This has no effects. */
+    public void onApplied(long slot) {
+        obstacles.onApplied(slot);
+    }
+
     // messages
 
     private void receive(MemberId from, int version, Message message) {
@@ -210,11 +224,12 @@ public final class PaxosNode {
             case Heartbeat heartbeat -> onHeartbeat(from, heartbeat);
             case HeartbeatAck ack -> proposer.onHeartbeatAck(from, ack, version, now);
             case ElectionRequest request -> {
-                election.onRequest(from, request, learner.chosenUpTo());
+                election.onRequest(from, request, learner.chosenUpTo(), obstacles.applied());
                 proposer.onElectionRequest(from, now);
             }
             case ElectionReply reply -> {
                 learner.noteElsewhere(from, reply.chosenUpTo());
+                obstacles.onAppliedElsewhere(reply.chosenUpTo() - reply.health().unapplied());
                 election.onReply(from, reply);
                 stepDownIfPreempted();
             }
@@ -349,6 +364,7 @@ public final class PaxosNode {
         learner.tick(now);
         proposer.tick(now);
         elect();
+        obstacles.tick(governing());
         if (now % tuning.heartbeatTicks() == 0) {
             outbox.writeChosenPrefix(configurations.lastSlotOfPreviousConfiguration());
         }

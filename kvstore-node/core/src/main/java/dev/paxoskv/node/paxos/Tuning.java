@@ -60,6 +60,11 @@ public record Tuning(
         return heartbeatTicks * missedRounds;
     }
 
+    /** The ticks without an answer or without progress after which clients are better served elsewhere: three heartbeats. */
+    public int overdueTicks() {
+        return heartbeatTicks * Math.min(3, missedRounds);
+    }
+
     /** Returns the same settings with other times. */
     public Tuning withTimes(int newHeartbeatTicks, int newMissedRounds, int newResendTicks) {
         return new Tuning(

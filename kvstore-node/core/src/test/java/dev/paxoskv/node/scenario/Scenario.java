@@ -5,10 +5,12 @@ import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Member;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.simulation.ScriptedCluster;
 import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -41,12 +43,15 @@ import java.util.function.Predicate;
  * put w1 A key value          a client of A writes; w1 names the request
  * fill A 100                  a client of A writes this number of keys; {@code apart} one per tick, each in its own slot
  * read r1 A key               a client of A reads
+ * clients move | stay         whether the clients of later requests would repeat them at another member
  * mark                        starts to count new leaders
- * expect [within 30] ...      a condition holds now, or within this number of ticks:
+ * expect [within 30] ...      a condition holds now, or within this number of ticks; with {@code for 30}, at each tick:
  *     leader A | leader       A leads and a majority follows it; the same for any node
  *     leader A B              the same for one of these
  *     claims A                A believes that it leads
  *     w1 done | w1 open       a request is answered or not
+ *     w1 back                 a request was sent back without an effect
+ *     obstacle A CUT_OFF      A has an obstacle with this cause, or {@code none}; may be followed by {@code lasting}
  *     c1 is done              a change or transfer is done, or unknown, open, or rejected for this reason
  *     voters ABC, learners D  the members of the last chosen configuration; or {@code none}
  *     settled                 that configuration is settled
@@ -140,6 +145,7 @@ final class Scenario {
             case "fill" ->
                 fill(node(words[1]), integer(words[2]), Arrays.asList(words).contains("apart"));
             case "read" -> cluster.read(words[1], node(words[2]), words[3]);
+            case "clients" -> cluster.movable(words[1].equals("move"));
             case "mark" -> cluster.mark();
             case "expect" -> expect(words);
             default -> throw new IllegalArgumentException("no such command");
@@ -241,6 +247,13 @@ final class Scenario {
     }
 
     private void expect(String[] words) {
+        if (words[1].equals("for")) {
+            for (int i = 0; i < integer(words[2]); i++) {
+                cluster.run(1);
+                expect(Arrays.copyOfRange(words, 2, words.length));
+            }
+            return;
+        }
         boolean waits = words[1].equals("within");
         int ticks = waits ? integer(words[2]) : 0;
         String[] condition = Arrays.copyOfRange(words, waits ? 3 : 1, words.length);
@@ -260,6 +273,7 @@ final class Scenario {
                         ? cluster.leader() >= 0
                         : Arrays.stream(words).skip(1).anyMatch(name -> cluster.leader() == node(name));
             case "claims" -> cluster.believesToLead(node(words[1]));
+            case "obstacle" -> hasObstacle(words);
             case "level" -> cluster.isLevel();
             case "behind" -> cluster.chosen() - cluster.applied(node(words[1])) >= integer(words[2]);
             case "copies" -> cluster.copies() <= integer(words[1]);
@@ -278,6 +292,12 @@ final class Scenario {
         };
     }
 
+    private boolean hasObstacle(String[] words) {
+        Obstacle expected =
+                words[2].equals("none") ? null : new Obstacle(Obstacle.Cause.valueOf(words[2]), words.length > 3);
+        return Objects.equals(cluster.obstacle(node(words[1])), expected);
+    }
+
     private boolean isFilled() {
         for (int i = 1; i <= filled; i++) {
             if (!cluster.isAnswered("fill" + i)) {
@@ -291,7 +311,8 @@ final class Scenario {
         return switch (words[1]) {
             case "done" -> cluster.isAnswered(words[0]);
             case "is" -> cluster.outcome(words[0]).equals(words[2]);
-            case "open" -> !cluster.isAnswered(words[0]);
+            case "open" -> !cluster.isAnswered(words[0]) && !cluster.isSentBack(words[0]);
+            case "back" -> cluster.isSentBack(words[0]);
             case "=" ->
                 cluster.isAnswered(words[0])
                         && String.valueOf(cluster.seen(words[0])).equals(value(words[2]));

@@ -62,9 +62,16 @@ public final class Describe {
             case Message.HeartbeatAck(Ballot b, long round, long chosen, long durable, long micros, var _, var _) ->
                 "HeartbeatAck " + ballot(b) + " round " + round + " chosen " + chosen + " durable " + durable;
             case Message.ElectionRequest(long round) -> "ElectionRequest " + round;
-            case Message.ElectionReply(long round, Ballot b, Ballot leader, boolean quorumConnected, long chosenUpTo) ->
+            case Message.ElectionReply(
+                    long round,
+                    Ballot b,
+                    Ballot leader,
+                    boolean quorumConnected,
+                    long _,
+                    var health) ->
                 "ElectionReply " + round + " " + ballot(b) + " leader " + ballot(leader)
-                        + (quorumConnected ? " quorumConnected" : " not quorumConnected");
+                        + (quorumConnected ? " quorumConnected" : " not quorumConnected")
+                        + (health.overdue() ? " overdue" : "");
             case Message.FetchChosen(long from, int maxBytes) -> "FetchChosen " + from + " max " + maxBytes;
             case Message.ChosenPage(long from, var entries, long chosen, long truncated, long answer) ->
                 "ChosenPage " + from + " " + accepted(entries) + " chosen " + chosen

@@ -11,6 +11,7 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
@@ -30,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process of a member. It runs the real core in the same way as the real driver: it executes effects in order, and
@@ -130,6 +132,10 @@ public final class NodeProcess {
 
     public PaxosNode.Status status() {
         return core.status();
+    }
+
+    public @Nullable Obstacle obstacle() {
+        return core.obstacle();
     }
 
     public boolean isSessionOpen() {
@@ -438,9 +444,9 @@ public final class NodeProcess {
         input(new SessionInput.Writes<>(writes));
     }
 
-    public void read(long request, int deadlineTicks, Requester client) {
-        requesters.put(request, client);
-        input(new SessionInput.Reads<>(List.of(new SessionInput.Read(request, deadlineTicks))));
+    public void read(SessionInput.Read read, Requester client) {
+        requesters.put(read.request(), client);
+        input(new SessionInput.Reads<>(List.of(read)));
     }
 
     // administrators at this process

@@ -10,6 +10,7 @@ import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.session.SessionEffect;
 import dev.paxoskv.node.paxos.session.SessionInput;
 import dev.paxoskv.node.simulation.clients.Call;
@@ -38,6 +39,8 @@ public final class ScriptedCluster {
     private final World world;
     private final TreeMap<String, Call> calls = new TreeMap<>();
     private final TreeMap<String, ChangeOutcome> outcomes = new TreeMap<>();
+    private final Set<Long> sentBack = new HashSet<>();
+    private boolean movable;
     private long numbers;
     private long numbersOfChanges;
     private long leadershipsBefore;
@@ -311,14 +314,32 @@ public final class ScriptedCluster {
         byte[] payload = world.operations().payload(number, write, 0);
         Call call = world.oracles().history().write(number, write);
         calls.put(name, call);
-        process(node).write(List.of(new SessionInput.Write(number, payload, NO_DEADLINE)), List.of(new Waiting(call)));
+        process(node)
+                .write(
+                        List.of(new SessionInput.Write(number, payload, NO_DEADLINE, movable)),
+                        List.of(new Waiting(call)));
     }
 
     /** Sends a linearizable read to this node. */
     public void read(String name, int node, String key) {
         Call call = world.oracles().history().read(++numbers, false, key);
         calls.put(name, call);
-        process(node).read(call.number, NO_DEADLINE, new Waiting(call));
+        process(node).read(new SessionInput.Read(call.number, NO_DEADLINE, movable), new Waiting(call));
+    }
+
+    /** Sets whether the clients of later requests would repeat them at another member. */
+    public void movable(boolean repeated) {
+        movable = repeated;
+    }
+
+    /** Whether the request has failed without an effect. */
+    public boolean isSentBack(String name) {
+        return sentBack.contains(call(name).number);
+    }
+
+    /** The obstacle of a running node; null if it has none. */
+    public @Nullable Obstacle obstacle(int node) {
+        return process(node).obstacle();
     }
 
     /** Whether the request was answered. */
@@ -360,6 +381,9 @@ public final class ScriptedCluster {
                 WriteResult result = WriteResult.of(reply);
                 world.oracles().apply().told(call.number, result);
                 world.oracles().history().answered(call, result.revision(), result.succeeded(), null);
+            } else if (outcome instanceof SessionEffect.WriteOutcome.NotDone<Reply>) {
+                world.oracles().apply().toldNotDone(call.number);
+                sentBack.add(call.number);
             }
         }
 
@@ -369,7 +393,9 @@ public final class ScriptedCluster {
         }
 
         @Override
-        public void unreadable() {}
+        public void unreadable() {
+            sentBack.add(call.number);
+        }
 
         @Override
         public void broken() {}

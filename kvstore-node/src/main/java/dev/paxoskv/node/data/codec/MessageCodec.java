@@ -82,7 +82,9 @@ public final class MessageCodec {
                                 .setBallot(ballot(reply.ballot()))
                                 .setLeader(ballot(reply.leader()))
                                 .setQuorumConnected(reply.quorumConnected())
-                                .setChosenUpTo(reply.chosenUpTo()))
+                                .setChosenUpTo(reply.chosenUpTo())
+                                .setOverdue(reply.health().overdue())
+                                .setUnapplied(reply.health().unapplied()))
                         .build();
             case Message.Prepare prepare ->
                 out.setPrepare(PeerMessage.Prepare.newBuilder()
@@ -182,7 +184,8 @@ public final class MessageCodec {
                         ballot(in.getElectionReply().getBallot()),
                         ballot(in.getElectionReply().getLeader()),
                         in.getElectionReply().getQuorumConnected(),
-                        chosen(in.getElectionReply().getChosenUpTo()));
+                        chosen(in.getElectionReply().getChosenUpTo()),
+                        health(in.getElectionReply()));
             case PREPARE ->
                 new Message.Prepare(
                         ballot(in.getPrepare().getBallot()),
@@ -311,6 +314,10 @@ public final class MessageCodec {
                     .setPayload(Bytes.wrap(command.payload())));
         }
         return out.build();
+    }
+
+    private static Message.Health health(PeerMessage.ElectionReply in) {
+        return new Message.Health(in.getOverdue(), count(in.getUnapplied(), "unapplied"));
     }
 
     private static Message forward(PeerMessage.Forward in) {

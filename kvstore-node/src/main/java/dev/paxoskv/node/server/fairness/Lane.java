@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -170,6 +171,16 @@ public final class Lane<T> {
 
             remove(flow, ticket, false, now);
         }
+    }
+
+    /** Removes the waiting tickets of some tasks, and returns these tasks. They do not count as rejected. */
+    public List<T> withdraw(Predicate<T> which, long now) {
+        List<Ticket<T>> withdrawn = busy.values().stream()
+                .flatMap(flow -> flow.tickets.stream())
+                .filter(ticket -> which.test(ticket.task()))
+                .toList();
+        withdrawn.forEach(ticket -> remove(Objects.requireNonNull(ticket.flow), ticket, false, now));
+        return withdrawn.stream().map(Ticket::task).toList();
     }
 
     /** The number of tickets that a flow has waiting. */

@@ -21,14 +21,13 @@ import dev.paxoskv.node.server.port.grpc.AbortDrain;
 import dev.paxoskv.node.server.port.grpc.CallLimits;
 import dev.paxoskv.node.server.port.grpc.ClientLimits;
 import dev.paxoskv.node.server.port.grpc.CountedCalls;
+import dev.paxoskv.node.server.port.grpc.Detours;
 import dev.paxoskv.node.server.port.grpc.Dismissal;
 import dev.paxoskv.node.server.port.grpc.GrpcGate;
 import dev.paxoskv.node.server.port.grpc.LeaderRequirement;
 import dev.paxoskv.node.server.port.grpc.ParsedRequests;
 import dev.paxoskv.node.server.port.grpc.PiecewiseCall;
-import dev.paxoskv.node.server.port.grpc.StreamRetries;
 import dev.paxoskv.node.server.port.sites.KnownHosts;
-import dev.paxoskv.node.server.replica.DetailCode;
 import dev.paxoskv.node.server.replica.NodeStatus;
 import dev.paxoskv.node.server.service.Services;
 import dev.paxoskv.node.server.service.audit.AuditLog;
@@ -280,12 +279,11 @@ public final class EtcdServer {
             budgets.report(its.metrics::budget, "grpc");
             its.services.memory().add("gRPC", limits.memory());
             CallLimits callLimits = new CallLimits(budgets, its.tls);
-            LeaderRequirement leader =
-                    new LeaderRequirement(() -> !its.services.status().leader().equals(Ballot.ZERO), workers);
-            StreamRetries retries =
-                    new StreamRetries(() -> its.services.status().detailCode() instanceof DetailCode.ReceivingSnapshot);
+            LeaderRequirement leader = new LeaderRequirement(
+                    () -> !its.services.status().leader().equals(Ballot.ZERO), its.services::isStale, workers);
+            Detours detours = new Detours(its.services::isObstructed, its.services::isStale, workers);
             GrpcGate gate = new GrpcGate(
-                    callLimits, leader, its.dismissal, retries, its.abortDrain, its.tls, its.services.logins());
+                    callLimits, leader, its.dismissal, detours, its.abortDrain, its.tls, its.services.logins());
             api = new EtcdApi(its.services, its.metrics, workers);
             List<ServerServiceDefinition> services = Stream.concat(
                             api.services(its.tls, limits.watchersOfConnection(), ports.serveRest()).stream()

@@ -2,10 +2,12 @@ package dev.paxoskv.node.server.replica;
 
 import dev.paxoskv.node.paxos.PaxosNode;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.session.SessionNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that the core last published.
@@ -14,12 +16,19 @@ import java.util.Optional;
  * @param sessionOpen whether the node can send writes
  * @param pendingWrites the number of writes of its clients without a result
  * @param pendingReads the number of unconfirmed reads of its clients
+ * @param obstacle why it sends requests back; null if it does not
  */
-record CoreView(PaxosNode.Status protocol, boolean sessionOpen, int pendingWrites, int pendingReads) {
+record CoreView(
+        PaxosNode.Status protocol,
+        boolean sessionOpen,
+        int pendingWrites,
+        int pendingReads,
+        @Nullable Obstacle obstacle) {
 
     /** Returns the current state; call it on the thread that owns the node. */
     static CoreView of(SessionNode<?> node) {
-        return new CoreView(node.status(), node.isSessionOpen(), node.pendingWrites(), node.pendingReads());
+        return new CoreView(
+                node.status(), node.isSessionOpen(), node.pendingWrites(), node.pendingReads(), node.obstacle());
     }
 
     ClusterView clusterView(NodeStatus node) {

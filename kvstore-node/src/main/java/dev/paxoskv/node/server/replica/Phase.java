@@ -1,5 +1,6 @@
 package dev.paxoskv.node.server.replica;
 
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.server.replica.NodeStatus.State;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,16 @@ final class Phase {
 
         Now because(DetailCode cause) {
             return new Now(state, cause.text(), cause);
+        }
+
+        /** A replica that rejects requests has an obstacle. Only the core can tell whether its state is stale. */
+        @Nullable Obstacle obstacle() {
+            Obstacle.Cause cause = switch (state) {
+                case STARTING, UNFORMED -> Obstacle.Cause.STARTING;
+                case SERVING, REPAIRING -> Obstacle.Cause.CATCHING_UP;
+                case REMOVED, STOPPING, FAILED -> Obstacle.Cause.STOPPING;
+            };
+            return detail.isEmpty() ? null : new Obstacle(cause, false);
         }
     }
 

@@ -13,8 +13,8 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.model.Stamp;
-import dev.paxoskv.node.paxos.session.SessionEffect.Failure;
 import dev.paxoskv.node.paxos.standing.Verdict;
 import dev.paxoskv.node.server.replica.NodeStatus.State;
 import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
@@ -142,11 +142,11 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
     }
 
     @Override
-    public CompletableFuture<Reply> writeUnlessCatchingUp(Operation request) {
+    public CompletableFuture<Reply> writeUnlessObstructed(Operation request) {
         return write(request, true);
     }
 
-    private CompletableFuture<Reply> write(Operation operation, boolean clientRetries) {
+    private CompletableFuture<Reply> write(Operation operation, boolean movable) {
         Configuration latest = threads.coreView().protocol().latest();
         int level = latest.featureLevel();
         ErrorCode error = OperationValidator.check(operation, options.limits());
@@ -171,25 +171,15 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
                 && command.length > agreed(latest).messageBytes()) {
             return failed(ErrorCode.REQUEST_TOO_LARGE);
         }
-        RequestFuture<Reply> reply = new WriteFuture();
-        if (clientRetries && isCatchingUp()) {
-            // The core never sees this write, so it cannot take effect later.
-            CompletableFuture.delayedExecutor(options.rejectionDelay().toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(() -> reply.completeExceptionally(Failures.notDone(Failure.CATCHING_UP)));
-        } else {
-            submit(new CoreInput.Write(command, reply), reply);
-        }
+        RequestFuture<Reply> reply = new WriteFuture().movable(movable);
+        submit(new CoreInput.Write(command, reply), reply);
         return reply;
     }
 
-    /**
-     * Whether this member has loaded the data of its start, but cannot serve writes yet. The core sends none until this member
-     * has applied the opening of its session, which follows everything that it has missed.
-     */
-    private boolean isCatchingUp() {
-        return (!threads.coreView().sessionOpen() || threads.load().isRunning())
-                && loaded().isDone()
-                && phase().detail().isEmpty();
+    @Override
+    public @Nullable Obstacle obstacle() {
+        Obstacle ofCore = threads.coreView().obstacle();
+        return ofCore == null ? phaseForClients().obstacle() : ofCore;
     }
 
     /** The retry of an executed write adds no data. */
@@ -210,10 +200,15 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
 
     @Override
     public CompletableFuture<ReadView> read(Consistency consistency, Principal reader) {
-        if (consistency == Consistency.STALE) {
-            return staleView(reader);
-        }
-        RequestFuture<ReadView> view = new ViewFuture(reader);
+        return consistency == Consistency.STALE ? staleView(reader) : read(new ViewFuture(reader));
+    }
+
+    @Override
+    public CompletableFuture<ReadView> readUnlessObstructed(Principal reader) {
+        return read(new ViewFuture(reader).movable(true));
+    }
+
+    private CompletableFuture<ReadView> read(RequestFuture<ReadView> view) {
         submit(new CoreInput.Read(view), view);
         return view;
     }

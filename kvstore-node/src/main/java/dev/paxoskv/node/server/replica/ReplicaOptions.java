@@ -93,16 +93,6 @@ public record ReplicaOptions(
         return tuning.pendingBytes();
     }
 
-    /**
-     * How long a member that catches up delays the rejection of a write that its client repeats. etcd's Go client repeats a
-     * write 99 times, and with a single endpoint it pauses for more than 20 ms each time. With this delay, its attempts span the
-     * request timeout, so it is served whenever a write that waits would be.
-     */
-    Duration rejectionDelay() {
-        Duration delay = requestTimeout.dividedBy(99).minusMillis(20);
-        return delay.isNegative() ? Duration.ZERO : delay;
-    }
-
     int deadlineTicks() {
         return Math.toIntExact(Math.max(1, requestTimeout.toNanos() / tick.toNanos()));
     }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.server.replica;
 
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.server.replica.request.RequestFuture;
 import dev.paxoskv.node.statemachine.AuthState;
@@ -30,11 +31,21 @@ public interface ReplicatedStore {
     CompletableFuture<Reply> write(Operation operation);
 
     /**
-     * Like {@link #write}, for a client that repeats a rejected write at its next endpoint. While this node catches up after a
-     * start or a snapshot, the write does not wait for that, and fails without an effect.
+     * Like {@link #write}, for a client that repeats a rejected write at another member. If the write meets an {@link #obstacle}
+     * before it has left this node, it fails without an effect.
      */
-    default CompletableFuture<Reply> writeUnlessCatchingUp(Operation operation) {
+    default CompletableFuture<Reply> writeUnlessObstructed(Operation operation) {
         return write(operation);
+    }
+
+    /** The same for a linearizable read. */
+    default CompletableFuture<ReadView> readUnlessObstructed(Principal reader) {
+        return read(Consistency.LINEARIZABLE, reader);
+    }
+
+    /** Why this node cannot make progress while other members may; null if nothing shows that. Cheap. */
+    default @Nullable Obstacle obstacle() {
+        return null;
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Verdict;
@@ -139,8 +140,19 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     }
 
     @Override
-    public CompletableFuture<Reply> writeUnlessCatchingUp(Operation operation) {
-        return whenAdmitted(running -> running.writeUnlessCatchingUp(operation));
+    public CompletableFuture<Reply> writeUnlessObstructed(Operation operation) {
+        return whenAdmitted(running -> running.writeUnlessObstructed(operation));
+    }
+
+    @Override
+    public CompletableFuture<ReadView> readUnlessObstructed(Principal reader) {
+        return whenAdmitted(running -> running.readUnlessObstructed(reader));
+    }
+
+    @Override
+    public @Nullable Obstacle obstacle() {
+        Replica running = replica;
+        return running == null ? new Obstacle(Obstacle.Cause.STARTING, false) : running.obstacle();
     }
 
     @Override

@@ -287,7 +287,9 @@ final class Access {
     /** A state that rejects what the client may not read. The verdict counts after the wait, which may have changed it. */
     CompletableFuture<ReadView> state(RequestContext request, Consistency consistency) {
         Principal client = request.principal();
-        return request.await(node.read(consistency, client)).thenCompose(view -> underVerdict(request, view));
+        boolean isMovable = consistency == Consistency.LINEARIZABLE && request.isMovable();
+        return request.await(isMovable ? node.readUnlessObstructed(client) : node.read(consistency, client))
+                .thenCompose(view -> underVerdict(request, view));
     }
 
     private CompletableFuture<ReadView> underVerdict(RequestContext request, ReadView view) {

@@ -7,17 +7,24 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
-/** Tells streams when this node has lost its leader for longer than an election takes. Thread-safe; idle without streams. */
+/**
+ * Tells streams when this node has lost its leader for longer than an election takes, or when its state is stale. Thread-safe; idle
+ * without streams.
+ */
 final class LeaderLoss {
 
-    private static final int CHECKS = 3;
+    static final long CHECK_MILLIS = 500;
+
+    private static final int CHECKS = 6;
 
     private final BooleanSupplier isCutOff;
+    private final BooleanSupplier isStale;
     private final Executor nextCheck;
     private final Set<Runnable> streams = new HashSet<>();
     private boolean checking;
 
-    LeaderLoss(BooleanSupplier isCutOff, Executor nextCheck) {
+    LeaderLoss(BooleanSupplier isCutOff, BooleanSupplier isStale, Executor nextCheck) {
+        this.isStale = isStale;
         this.isCutOff = isCutOff;
         this.nextCheck = nextCheck;
     }
@@ -51,7 +58,7 @@ final class LeaderLoss {
         List<Runnable> ended;
         try {
             failed = isCutOff.getAsBoolean() ? failedBefore + 1 : 0;
-            ended = failed >= CHECKS ? takeAll() : List.of();
+            ended = failed >= CHECKS || isStale.getAsBoolean() ? takeAll() : List.of();
         } finally {
             schedule(failed);
         }

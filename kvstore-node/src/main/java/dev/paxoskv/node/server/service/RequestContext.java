@@ -40,7 +40,7 @@ public final class RequestContext {
     private volatile long started;
     private volatile long timeoutNanos = Long.MAX_VALUE;
     private volatile boolean canceled;
-    private volatile boolean clientRetries;
+    private volatile boolean movable;
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable CompletableFuture<?> cancelable;
     private volatile @Nullable Scope scope;
@@ -155,13 +155,14 @@ public final class RequestContext {
         return attempt;
     }
 
-    /** Says that the client repeats a write at its next endpoint if this node does not serve. */
-    public void retriedByClient() {
-        clientRetries = true;
+    /** Says whether the client repeats the request at another member, so that it need not wait behind an obstacle of this node. */
+    public void movable(boolean repeated) {
+        movable = repeated;
     }
 
-    boolean clientRetries() {
-        return clientRetries;
+    /** A request that has changed something cannot be repeated. */
+    boolean isMovable() {
+        return movable && !mayHaveTakenEffect();
     }
 
     /** Makes the request wait for the memory of its port. */

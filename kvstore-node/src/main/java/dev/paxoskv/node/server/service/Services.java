@@ -201,6 +201,16 @@ public final class Services implements AutoCloseable {
         return access.node().exclusion() != null;
     }
 
+    /** Whether this node cannot make progress, while other members may. Cheap. */
+    public boolean isObstructed() {
+        return access.node().obstacle() != null;
+    }
+
+    /** Whether that has lasted for so long that its streams must end. */
+    public boolean isStale() {
+        return access.turns().isStale();
+    }
+
     /** Runs other long work of a port on the threads for long reads. Rejects a task if the queue is full. */
     public Executor workers() {
         return access.reads();

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.server.service;
 
 import dev.paxoskv.node.paxos.model.Ballot;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.platform.scope.PeriodicTasks;
 import dev.paxoskv.node.server.admission.Rejections;
 import dev.paxoskv.node.server.fairness.FlowId;
@@ -281,10 +282,27 @@ public final class Turns {
             }
         }
         reject(late, Limit.NO_PROGRESS);
+        if (node.obstacle() != null) {
+            withdrawMovableWrites().forEach(turn -> turn.reject(Failures.sentBack()));
+        }
         for (Work work : Work.values()) {
             startNext(work);
         }
         reportCounts();
+    }
+
+    /** The writes that have left this node keep their places in the window, so those behind them would wait in vain. */
+    private synchronized List<Turn> withdrawMovableWrites() {
+        return Stream.of(Work.WRITES, Work.RESERVED)
+                .flatMap(work ->
+                        scheduler.lane(work).withdraw(turn -> turn.request.isMovable(), clock.getAsLong()).stream())
+                .toList();
+    }
+
+    /** Whether this node's state has been out of date for so long that its streams must end. */
+    boolean isStale() {
+        Obstacle obstacle = node.obstacle();
+        return obstacle != null && obstacle.lasting();
     }
 
     /** Without a leader, the error of a write must send its client to another member. */

@@ -23,11 +23,13 @@ public final class Watching {
         watches.onExcess(new WatcherShedding(watches, access.meter().streams())::schedule);
         leaderLoss = new LeaderLoss(
                 access.turns()::isCutOff,
-                check -> CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run)
+                access.turns()::isStale,
+                check -> CompletableFuture.delayedExecutor(
+                                LeaderLoss.CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                         .execute(() -> PeriodicTasks.runGuarded("leader loss", check)));
     }
 
-    /** Runs a task on the thread of a request, if this node has no leader for two to three seconds while the request is open. */
+    /** Runs a task on the thread of a request, if this node has no leader for three seconds, or is stale, while the request is open. */
     public void onLeaderLoss(RequestContext request, Runnable lost) {
         leaderLoss.tell(request.scope(), () -> request.thread().execute(lost));
     }
@@ -59,7 +61,8 @@ public final class Watching {
             RequestContext request, byte[] from, byte @Nullable [] to, long firstRevision) {
         // another member may just have granted the permission
         boolean denied = access.rights(request).checkRead(from, to) == ErrorCode.PERMISSION_DENIED;
-        Consistency consistency = denied || access.turns().isCutOff() ? Consistency.LINEARIZABLE : Consistency.STALE;
+        boolean waits = denied || access.turns().isCutOff() || access.turns().isStale();
+        Consistency consistency = waits ? Consistency.LINEARIZABLE : Consistency.STALE;
         return access.read(request, consistency, view -> {
             view.authorization().requireRead(from, to);
             if (firstRevision != 0 && firstRevision < view.compactRevision()) {

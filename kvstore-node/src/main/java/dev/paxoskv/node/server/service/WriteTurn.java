@@ -195,7 +195,7 @@ final class WriteTurn extends Turn implements BiConsumer<@Nullable Reply, @Nulla
             // A write on its way to the log costs as much if its client gives up, so it keeps its place in a full
             // window.
             reply = request.await(
-                    request.clientRetries() ? node.writeUnlessCatchingUp(command) : node.write(command),
+                    request.isMovable() ? node.writeUnlessObstructed(command) : node.write(command),
                     ticket == null || turns.isCutOff());
         } catch (RuntimeException | Error failure) {
             reply = CompletableFuture.failedFuture(failure);

@@ -41,7 +41,14 @@ final class RandomMessages {
                 new Message.HeartbeatAck(
                         ballot(), prefix(), prefix(), prefix(), prefix(), random.nextBoolean(), random.nextBoolean());
             case 7 -> new Message.ElectionRequest(prefix());
-            case 8 -> new Message.ElectionReply(prefix(), ballot(), ballot(), random.nextBoolean(), prefix());
+            case 8 ->
+                new Message.ElectionReply(
+                        prefix(),
+                        ballot(),
+                        ballot(),
+                        random.nextBoolean(),
+                        prefix(),
+                        new Message.Health(random.nextBoolean(), prefix()));
             case 9 -> new Message.FetchChosen(slot(), count());
             case 10 -> new Message.ChosenPage(slot(), listOf(this::accepted), prefix(), prefix(), prefix());
             case 11 -> new Message.Forward(listOf(this::command));

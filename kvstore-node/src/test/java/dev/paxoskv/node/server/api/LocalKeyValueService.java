@@ -18,10 +18,10 @@ import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.model.Stamp;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.paxos.standing.Verdict;
-import dev.paxoskv.node.server.replica.DetailCode;
 import dev.paxoskv.node.server.replica.LogService;
 import dev.paxoskv.node.server.replica.NodeStatus;
 import dev.paxoskv.node.server.replica.ReplicatedStore;
@@ -75,8 +75,8 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
     private long keptSlot;
     private RequestException.@Nullable Kind failure;
     private boolean led = true;
-    private boolean catchingUp;
-    private @Nullable DetailCode detailCode;
+    private volatile @Nullable Obstacle obstacle;
+
     private NodeStatus.State state = NodeStatus.State.SERVING;
     private SpaceStatus space = SpaceStatus.UNLIMITED;
     private volatile @Nullable AuthState oldUsers;
@@ -127,7 +127,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         space = SpaceStatus.UNLIMITED;
         failure = null;
         led = true;
-        catchingUp = false;
+        obstacle = null;
         state = NodeStatus.State.SERVING;
         oldUsers = null;
         heldRead = null;
@@ -198,25 +198,24 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
         led = hasLeader;
     }
 
-    /** Rejects the later writes that do not wait while a node catches up. */
-    public synchronized void catchUp() {
-        catchingUp = true;
-    }
-
-    /** Changes only the status. */
-    public synchronized void report(@Nullable DetailCode code) {
-        detailCode = code;
+    /** Sends later movable requests back, unless this is null. */
+    public void obstruct(@Nullable Obstacle now) {
+        obstacle = now;
     }
 
     @Override
-    public CompletableFuture<Reply> writeUnlessCatchingUp(Operation operation) {
-        synchronized (this) {
-            if (catchingUp) {
-                return CompletableFuture.failedFuture(
-                        new RequestException(RequestException.Kind.NOT_SERVING, "catching up"));
-            }
-        }
-        return write(operation);
+    public @Nullable Obstacle obstacle() {
+        return obstacle;
+    }
+
+    @Override
+    public CompletableFuture<Reply> writeUnlessObstructed(Operation operation) {
+        return obstacle == null ? write(operation) : failed(RequestException.Kind.NOT_SERVING);
+    }
+
+    @Override
+    public CompletableFuture<ReadView> readUnlessObstructed(Principal reader) {
+        return obstacle == null ? read(Consistency.LINEARIZABLE, reader) : failed(RequestException.Kind.NOT_SERVING);
     }
 
     /** Sets the state that the node reports. */
@@ -381,7 +380,7 @@ public final class LocalKeyValueService implements ReplicatedStore, SnapshotServ
                 space,
                 Verdict.IN,
                 machine.view().fence(),
-                detailCode);
+                null);
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.server.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -373,10 +374,10 @@ class CatchUpTest {
             writeUntilTruncated(cluster, first);
             cluster.deaf.add(cluster.member(2).id());
             Replica late = cluster.start(2);
-            await(() -> late.status().detail().isEmpty());
+            await(() -> late.status().detail().isEmpty() && late.obstacle() != null);
             CompletableFuture<Reply> waiting = late.write(putOf("waiting"));
 
-            assertRejectedAfterDelay(late, "repeated");
+            assertSentBack(late, "repeated");
             assertThat(waiting).isNotDone();
 
             CompletableFuture<Boolean> released = new CompletableFuture<>();
@@ -384,7 +385,7 @@ class CatchUpTest {
             cluster.deaf.clear();
             try {
                 await(() -> late.status().detail().contains("copies the state"));
-                assertRejectedAfterDelay(late, "repeated");
+                assertSentBack(late, "repeated");
                 assertThat(waiting).isNotDone();
             } finally {
                 released.complete(true);
@@ -393,38 +394,41 @@ class CatchUpTest {
             assertThat(waiting.join()).isInstanceOf(Reply.PutReply.class);
             assertSameState(late, first);
             assertThat(get(first, "repeated")).isEqualTo("(none)");
-            assertThat(late.writeUnlessCatchingUp(putOf("repeated")).join()).isInstanceOf(Reply.PutReply.class);
+            await(() -> late.obstacle() == null);
+            assertThat(late.writeUnlessObstructed(putOf("repeated")).join()).isInstanceOf(Reply.PutReply.class);
         }
     }
 
     @Test
-    void memberThatHasCaughtUpKeepsWriteThatItsClientRepeats() {
+    void memberThatIsCutOffSendsBackOnlyWhatItsClientRepeats() {
         try (LocalReplicas cluster = new LocalReplicas(directory, 3, options())) {
             Replica member = cluster.startAll().getLast();
             await(() -> member.status().isReady());
             cluster.deaf.add(member.status().member());
-            await(() -> !hasLeader(member));
+            await(() -> !hasLeader(member) && member.obstacle() != null);
 
-            CompletableFuture<Reply> write = member.writeUnlessCatchingUp(putOf("k"));
-            await(() -> write.isDone() || member.status().pendingWrites() > 0);
+            CompletableFuture<Reply> waiting = member.write(putOf("waiting"));
+            assertSentBack(member, "repeated");
+            assertThat(member.readUnlessObstructed(Principal.NODE))
+                    .failsWithin(PATIENT.dividedBy(2))
+                    .withThrowableThat()
+                    .withMessageContaining("cannot make progress");
+            assertThat(member.read(Consistency.STALE)).isCompleted();
             cluster.deaf.clear();
 
-            assertThat(write.join()).isInstanceOf(Reply.PutReply.class);
+            assertThat(waiting.join()).isInstanceOf(Reply.PutReply.class);
+            assertThat(get(member, "repeated")).isEqualTo("(none)");
         }
     }
 
-    /** etcd's Go client repeats a write 99 times, each after 25 ms with a jitter of 10%. */
-    private static void assertRejectedAfterDelay(Replica node, String key) {
-        long before = System.nanoTime();
-        assertThat(node.writeUnlessCatchingUp(putOf(key)))
+    private static void assertSentBack(Replica node, String key) {
+        assertThat(node.writeUnlessObstructed(putOf(key)))
                 .failsWithin(PATIENT.dividedBy(2))
                 .withThrowableThat()
                 .havingCause()
                 .isInstanceOfSatisfying(
                         RequestException.class,
                         rejection -> assertThat(rejection.kind()).isEqualTo(RequestException.Kind.NOT_SERVING));
-        Duration attempt = Duration.ofNanos(System.nanoTime() - before).plusMillis(22);
-        assertThat(attempt.multipliedBy(99)).as("spans the request timeout").isGreaterThanOrEqualTo(PATIENT);
     }
 
     private static Operation putOf(String key) {

@@ -15,7 +15,8 @@ class LeaderLossTest {
     private final Queue<Runnable> timer = new ArrayDeque<>();
     private final List<String> ended = new ArrayList<>();
     private boolean cutOff;
-    private final LeaderLoss loss = new LeaderLoss(() -> cutOff, timer::add);
+    private boolean stale;
+    private final LeaderLoss loss = new LeaderLoss(() -> cutOff, () -> stale, timer::add);
 
     private void check(boolean... results) {
         for (boolean result : results) {
@@ -30,6 +31,7 @@ class LeaderLossTest {
                 () -> {
                     throw new IllegalStateException("planted");
                 },
+                () -> false,
                 timer::add);
         failing.tell(new Scope(), () -> ended.add("open"));
         assertThatThrownBy(timer.remove()::run).hasMessage("planted");
@@ -42,14 +44,25 @@ class LeaderLossTest {
         loss.tell(new Scope(), () -> ended.add("open"));
         loss.tell(closed, () -> ended.add("closed"));
         closed.end();
-        check(true, true, false, true, true);
+        check(true, true, true, true, true, false, true, true, true, true, true);
         assertThat(ended).isEmpty();
         check(true);
         assertThat(ended).containsExactly("open");
         assertThat(timer).isEmpty();
 
         loss.tell(new Scope(), () -> ended.add("later"));
-        check(true, true, true);
+        check(true, true, true, true, true, true);
         assertThat(ended).containsExactly("open", "later");
+    }
+
+    @Test
+    void streamsOfAStaleNodeEndAlthoughItHasALeader() {
+        loss.tell(new Scope(), () -> ended.add("open"));
+        check(false);
+        assertThat(ended).isEmpty();
+
+        stale = true;
+        check(false);
+        assertThat(ended).containsExactly("open");
     }
 }

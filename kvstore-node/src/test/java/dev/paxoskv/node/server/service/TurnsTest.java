@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.feature.FeatureLevel;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.platform.scope.Scope;
 import dev.paxoskv.node.server.admission.ClientConnection;
 import dev.paxoskv.node.server.admission.Ledgers;
@@ -364,6 +365,23 @@ class TurnsTest {
         assertThat(store.status().revision()).isEqualTo(before);
         assertThat(access.meter().flows()).containsExactly(new FlowLoad("", "", "host:7", "writes", 0, 1, 5000, 1));
         assertThat(ticks).isEmpty();
+    }
+
+    @Test
+    void anObstacleSendsBackOnlyTheMovableWritesThatWaitForTheirTurn() {
+        flood(3);
+        RequestContext repeated = request("", 7);
+        repeated.movable(true);
+        var movable = turns.write(repeated, put("movable", 10_000));
+        var staying = turns.write(request("", 8), put("staying", 10_000));
+        pass(1);
+        assertThat(movable).isNotDone();
+
+        store.obstruct(new Obstacle(Obstacle.Cause.CUT_OFF, false));
+        pass(1);
+
+        assertThat(((RequestException) movable.exceptionNow()).kind()).isEqualTo(RequestException.Kind.NOT_SERVING);
+        assertThat(staying).isNotDone();
     }
 
     @Test

@@ -118,7 +118,8 @@ class OutboundQueueTest {
                 new Message.Forward(Collections.nCopies(50, command)),
                 new Message.ForwardRejected(
                         -1, Collections.nCopies(5000, Long.MAX_VALUE), Message.Rejection.OVERLOADED),
-                new Message.ElectionReply(Long.MAX_VALUE, ballot, ballot, true, Long.MAX_VALUE),
+                new Message.ElectionReply(
+                        Long.MAX_VALUE, ballot, ballot, true, Long.MAX_VALUE, new Message.Health(true, Long.MAX_VALUE)),
                 new Message.Nack(ballot, ballot),
                 new Message.Heartbeat(ballot, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE))) {
             int onTheWire = Frame.newBuilder()

@@ -134,7 +134,7 @@ public final class ClientPort implements ReplicatedStore {
         } else if (consistency == Consistency.STALE) {
             view.complete(process.state().view());
         } else {
-            process.read(numbers.getAsLong(), DEADLINE_TICKS, waiting);
+            process.read(new SessionInput.Read(numbers.getAsLong(), DEADLINE_TICKS), waiting);
         }
         return view;
     }

@@ -138,9 +138,27 @@ public sealed interface Message {
      * @param quorumConnected whether the sender hears from that leader, and the leader from a majority
      * @param chosenUpTo the sender's chosen prefix: lagging members fetch entries from it, even without a connection to the
      *     leader
+     * @param health how well the sender serves clients
      */
-    record ElectionReply(long round, Ballot ballot, Ballot leader, boolean quorumConnected, long chosenUpTo)
-            implements Message {}
+    record ElectionReply(
+            long round, Ballot ballot, Ballot leader, boolean quorumConnected, long chosenUpTo, Health health)
+            implements Message {
+        /** Creates the response of a member that does not report its health. */
+        public ElectionReply(long round, Ballot ballot, Ballot leader, boolean quorumConnected, long chosenUpTo) {
+            this(round, ballot, leader, quorumConnected, chosenUpTo, Health.UNKNOWN);
+        }
+    }
+
+    /**
+     * How well a member serves clients. Safety does not depend on it.
+     *
+     * @param overdue whether it has missed three heartbeats of its leader, or leads and has missed a majority for as long
+     * @param unapplied the number of slots of its chosen prefix that it has not applied
+     */
+    record Health(boolean overdue, long unapplied) {
+        /** The health of a member whose version does not report it. */
+        public static final Health UNKNOWN = new Health(false, 0);
+    }
 
     // catch-up
 

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,13 +46,15 @@ final class ClientReads<R> {
         return size == 0 && underWay == null;
     }
 
-    void add(List<Read> reads, long now, List<SessionEffect<R>> effects) {
+    void add(List<Read> reads, boolean obstructed, long now, List<SessionEffect<R>> effects) {
         for (Read read : reads) {
-            if (size >= tuning.pendingReads()) {
+            if (obstructed && read.movable()) {
+                effects.add(new SessionEffect.ReadFailed<>(read.request(), Failure.SENT_BACK));
+            } else if (size >= tuning.pendingReads()) {
                 effects.add(new SessionEffect.ReadFailed<>(read.request(), Failure.OVERLOADED));
             } else {
                 size++;
-                arrived.addLast(new Waiting(read.request(), now + read.deadlineTicks()));
+                arrived.addLast(new Waiting(read.request(), now + read.deadlineTicks(), read.movable()));
             }
         }
     }
@@ -116,33 +119,44 @@ final class ClientReads<R> {
     }
 
     void tick(long now, List<SessionEffect<R>> effects) {
-        expire(arrived.iterator(), now, effects);
+        fail(read -> read.deadline <= now, Failure.NO_LEADER, effects);
+    }
+
+    /** Returns the movable reads to their clients. */
+    void sendBack(List<SessionEffect<R>> effects) {
+        fail(Waiting::movable, Failure.SENT_BACK, effects);
+    }
+
+    private void fail(Predicate<Waiting> fails, Failure failure, List<SessionEffect<R>> effects) {
+        remove(arrived.iterator(), fails, failure, effects);
         Request request = underWay;
         if (request != null) {
-            request.reads = withoutExpired(request.reads, now, effects);
+            request.reads = without(request.reads, fails, failure, effects);
         }
         for (Confirmed batch : confirmed) {
-            batch.reads = withoutExpired(batch.reads, now, effects);
+            batch.reads = without(batch.reads, fails, failure, effects);
         }
         confirmed.removeIf(batch -> batch.reads.isEmpty());
     }
 
-    private List<Waiting> withoutExpired(List<Waiting> reads, long now, List<SessionEffect<R>> effects) {
-        if (reads.stream().noneMatch(read -> read.deadline <= now)) {
+    private List<Waiting> without(
+            List<Waiting> reads, Predicate<Waiting> fails, Failure failure, List<SessionEffect<R>> effects) {
+        if (reads.stream().noneMatch(fails)) {
             return reads;
         }
         List<Waiting> rest = new ArrayList<>(reads);
-        expire(rest.iterator(), now, effects);
+        remove(rest.iterator(), fails, failure, effects);
         return rest;
     }
 
-    private void expire(Iterator<Waiting> reads, long now, List<SessionEffect<R>> effects) {
+    private void remove(
+            Iterator<Waiting> reads, Predicate<Waiting> fails, Failure failure, List<SessionEffect<R>> effects) {
         while (reads.hasNext()) {
             Waiting read = reads.next();
-            if (read.deadline <= now) {
+            if (fails.test(read)) {
                 reads.remove();
                 size--;
-                effects.add(new SessionEffect.ReadFailed<>(read.request, Failure.NO_LEADER));
+                effects.add(new SessionEffect.ReadFailed<>(read.request, failure));
             }
         }
     }
@@ -169,7 +183,7 @@ final class ClientReads<R> {
      */
     record Remote(MemberId member, long request) {}
 
-    private record Waiting(long request, long deadline) {}
+    private record Waiting(long request, long deadline, boolean movable) {}
 
     private static final class Request {
         private final long id;

@@ -19,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The writes of a node's clients, from their arrival until they have a result, and the session in which they are sent.
@@ -70,13 +71,16 @@ final class ClientWrites<R> {
         return pending.size() + unsent.size();
     }
 
-    void add(List<Write> writes, long now, List<SessionEffect<R>> effects) {
+    void add(List<Write> writes, boolean obstructed, long now, List<SessionEffect<R>> effects) {
         for (Write write : writes) {
-            if (size() >= tuning.pendingWrites() || pendingBytes + write.payload().length > tuning.pendingBytes()) {
+            if (obstructed && write.movable()) {
+                settle(write.request(), new WriteOutcome.NotDone<>(Failure.SENT_BACK), effects);
+            } else if (size() >= tuning.pendingWrites()
+                    || pendingBytes + write.payload().length > tuning.pendingBytes()) {
                 settle(write.request(), new WriteOutcome.NotDone<>(Failure.OVERLOADED), effects);
             } else {
                 pendingBytes += write.payload().length;
-                unsent.addLast(new Pending(write.request(), write.payload(), now + write.deadlineTicks()));
+                unsent.addLast(new Pending(write, now));
             }
         }
     }
@@ -285,18 +289,24 @@ final class ClientWrites<R> {
             }
         }
         late.forEach(sequence -> remove(sequence, new WriteOutcome.Unknown<>(), effects));
-        endUnsent(now, hasLeader && !open ? Failure.CATCHING_UP : Failure.NO_LEADER, effects);
+        endUnsent(
+                write -> write.deadline <= now, hasLeader && !open ? Failure.CATCHING_UP : Failure.NO_LEADER, effects);
     }
 
     /** Stops sending, because this node was removed. */
     void endUnsent(List<SessionEffect<R>> effects) {
-        endUnsent(Long.MAX_VALUE, Failure.REMOVED, effects);
+        endUnsent(_ -> true, Failure.REMOVED, effects);
     }
 
-    private void endUnsent(long now, Failure failure, List<SessionEffect<R>> effects) {
+    /** Returns the movable writes that never left this node to their clients. The outcome of the others is unknown. */
+    void sendBack(List<SessionEffect<R>> effects) {
+        endUnsent(write -> write.movable, Failure.SENT_BACK, effects);
+    }
+
+    private void endUnsent(Predicate<Pending> ends, Failure failure, List<SessionEffect<R>> effects) {
         for (Iterator<Pending> each = unsent.iterator(); each.hasNext(); ) {
             Pending write = each.next();
-            if (write.deadline <= now) {
+            if (ends.test(write)) {
                 assert write.attempt.count == 0 : "protocol rule 9: a write that was sent fails as not done";
                 each.remove();
                 pendingBytes -= write.payload.length;
@@ -321,15 +331,17 @@ final class ClientWrites<R> {
         private final long request;
         private final byte[] payload;
         private final long deadline;
+        private final boolean movable;
         private Attempt attempt = Attempt.NEVER;
 
         /** Whether the log has the command, and this node has not applied it yet. */
         private boolean chosen;
 
-        Pending(long request, byte[] payload, long deadline) {
-            this.request = request;
-            this.payload = payload;
-            this.deadline = deadline;
+        Pending(Write write, long now) {
+            this.request = write.request();
+            this.payload = write.payload();
+            this.deadline = now + write.deadlineTicks();
+            this.movable = write.movable();
         }
     }
 

@@ -75,6 +75,8 @@ public sealed interface SessionEffect<R> {
         NO_LEADER,
         /** This node has a leader, but has not applied enough of the log since its start to open its session. */
         CATCHING_UP,
+        /** This node has an obstacle, and the client repeats the request at another member. */
+        SENT_BACK,
         /** This node was removed from its cluster. */
         REMOVED,
         /** A queue is full: retry later, with fewer requests. */

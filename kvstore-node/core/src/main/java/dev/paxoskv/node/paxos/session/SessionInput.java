@@ -90,16 +90,28 @@ public sealed interface SessionInput<R> {
      * @param request the caller's number for it, unique among the writes
      * @param payload the encoded operation
      * @param deadlineTicks the timeout, after which the outcome is unknown
+     * @param movable whether its client repeats it at another member, so that it need not wait behind an obstacle
      */
-    record Write(long request, byte[] payload, int deadlineTicks) {}
+    record Write(long request, byte[] payload, int deadlineTicks, boolean movable) {
+        /** Creates a write that waits for this node. */
+        public Write(long request, byte[] payload, int deadlineTicks) {
+            this(request, payload, deadlineTicks, false);
+        }
+    }
 
     /**
      * A linearizable read of a client.
      *
      * @param request the caller's number for it, unique among the reads
      * @param deadlineTicks the timeout
+     * @param movable as for a {@link Write}
      */
-    record Read(long request, int deadlineTicks) {}
+    record Read(long request, int deadlineTicks, boolean movable) {
+        /** Creates a read that waits for this node. */
+        public Read(long request, int deadlineTicks) {
+            this(request, deadlineTicks, false);
+        }
+    }
 
     /**
      * The result of a command, or of opening a session, of this node's member.

@@ -22,6 +22,7 @@ import dev.paxoskv.node.paxos.model.Command;
 import dev.paxoskv.node.paxos.model.Entry;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.paxos.model.MemberId;
+import dev.paxoskv.node.paxos.model.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the reply type of the state machine
  */
 public final class SessionNode<R> {
+    private static final Obstacle CATCHING_UP = new Obstacle(Obstacle.Cause.CATCHING_UP, false);
+
     private final PaxosNode node;
     private final MemberId self;
     private final ClientWrites<R> writes;
@@ -109,6 +112,7 @@ public final class SessionNode<R> {
         this.writes = new ClientWrites<>(tuning, sessionIds, knownIncarnation + 1, openSessionPayload);
         this.reads = new ClientReads<>(tuning, sessionIds.getAsLong(), appliedSlot);
         this.changes = new ClientChanges<>(tuning, sessionIds.getAsLong() >>> 2);
+        node.onApplied(appliedSlot);
     }
 
     /**
@@ -125,9 +129,10 @@ public final class SessionNode<R> {
                 run(pause);
             }
             case SessionInput.Protocol<R>(Input.Report report) -> run(report);
-            case SessionInput.Writes<R>(var batch) -> writes.add(batch, now, effects);
-            case SessionInput.Reads<R>(var batch) -> reads.add(batch, now, effects);
+            case SessionInput.Writes<R>(var batch) -> writes.add(batch, obstacle() != null, now, effects);
+            case SessionInput.Reads<R>(var batch) -> reads.add(batch, obstacle() != null, now, effects);
             case SessionInput.Applied<R>(long slot, var results) -> {
+                node.onApplied(slot);
                 writes.onApplied(results, effects);
                 reads.onApplied(slot, effects);
             }
@@ -137,6 +142,7 @@ public final class SessionNode<R> {
                 changes.transfer(request, target, now + deadlineTicks, effects);
             case SessionInput.Installed<R>(long slot, var configurations, var kept) -> {
                 run(new Input.Installed(slot, configurations));
+                node.onApplied(slot);
                 writes.onInstalled(kept, effects);
                 reads.onApplied(slot, effects);
             }
@@ -194,6 +200,10 @@ public final class SessionNode<R> {
         writes.tick(now, !leader.equals(Ballot.ZERO) && node.isQuorumConnected(), effects);
         reads.tick(now, effects);
         changes.tick(now, effects);
+        if (obstacle() != null) {
+            writes.sendBack(effects);
+            reads.sendBack(effects);
+        }
         if (removed) {
             endRequests();
         }
@@ -363,6 +373,16 @@ public final class SessionNode<R> {
     /** Whether this node can send writes: its session is open. */
     public boolean isSessionOpen() {
         return writes.isOpen();
+    }
+
+    /**
+     * Why this node sends movable requests back; null if it does not. It can send no write until it has applied the opening of its
+     * session, which follows everything that it has missed.
+     */
+    public @Nullable Obstacle obstacle() {
+        Obstacle obstacle = node.obstacle();
+        boolean catchesUp = !writes.isOpen() && role == Effect.Role.FOLLOWER && node.isQuorumConnected();
+        return obstacle == null && catchesUp ? CATCHING_UP : obstacle;
     }
 
     /** See {@link PaxosNode#checkInvariants}. */

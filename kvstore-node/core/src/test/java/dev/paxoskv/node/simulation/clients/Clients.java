@@ -64,6 +64,11 @@ public final class Clients {
         stopped = true;
     }
 
+    /** During faults, a part of the requests may be sent back. The oracles check that these have had no effect. */
+    private boolean isMovable(long number) {
+        return number % 4 == 0 && !stopped && !world.oracles().peace().hasBegun();
+    }
+
     private long patience() {
         return plan.deadlineTicks() * World.TICK * (dice.chance(0.2) ? 1 : 3);
     }
@@ -131,7 +136,7 @@ public final class Clients {
         } else if (stale) {
             pending.readable(process.state());
         } else {
-            process.read(number, deadlineTicks, pending);
+            process.read(new SessionInput.Read(number, deadlineTicks, isMovable(number)), pending);
         }
         return pending;
     }
@@ -159,7 +164,7 @@ public final class Clients {
             ClientWrite write = writes.get(i);
             byte[] payload = world.operations().payload(number, write, dice.between(0, plan.maxPadding()));
             Call call = world.oracles().history().write(number, write);
-            batch.add(new SessionInput.Write(number, payload, deadlineTicks));
+            batch.add(new SessionInput.Write(number, payload, deadlineTicks, isMovable(number)));
             pending.add(new Pending(call, done.get(i)));
             world.trace().event(node.name(), () -> "client: " + call);
         }

@@ -13,7 +13,7 @@ public record GrpcGate(
         CallLimits limits,
         LeaderRequirement leader,
         Dismissal dismissal,
-        StreamRetries retries,
+        Detours detours,
         AbortDrain abortDrain,
         NodeTls tls,
         Logins logins) {
@@ -32,7 +32,7 @@ public record GrpcGate(
             // a browser cannot speak gRPC, and the gateway's WebPageGuard runs before a request becomes a call
             case ORIGIN -> Stream.of();
             case CALLS -> Stream.of(limits);
-            case STANDING -> Stream.of(leader, dismissal, retries, abortDrain);
+            case STANDING -> Stream.of(detours, leader, dismissal, abortDrain);
             case CERTIFICATE -> Stream.of(new AuditedCalls(logins), tls.clientGuard());
             case LOGIN -> Stream.of(new Callers(logins));
         };

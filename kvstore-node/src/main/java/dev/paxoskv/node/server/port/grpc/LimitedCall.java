@@ -19,6 +19,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -35,11 +36,13 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     private static final Status UNKNOWN_OUTCOME = Status.UNAVAILABLE.withDescription("etcdserver: request timed out");
 
+    private record Detour(Duration pause, Runnable task) {}
+
     private final ClientConnection connection;
     private final CallKind kind;
     private final CallMemory memory;
     private final boolean oneAnswer;
-    private final boolean clientRetries;
+    private final boolean clientRepeats;
     private final List<Scope> unread = new ArrayList<>(0);
 
     /** Lasts until the transport has closed the stream, which takes long if the client does not read. */
@@ -50,8 +53,10 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     private Listener<Q> service = new Listener<>() {};
     private CredentialCheck.@Nullable Pass pass;
-    private @Nullable RequestContext identified;
+    private volatile @Nullable RequestContext identified;
     private @Nullable Consumer<Status> beforeClose;
+    private @Nullable Detour detour;
+    private volatile boolean movable;
     private boolean interrupting;
     private boolean completed;
     private volatile boolean closed;
@@ -71,7 +76,8 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         this.kind = kind;
 
         oneAnswer = call.getMethodDescriptor().getType().serverSendsOneMessage();
-        clientRetries = WriteRetries.applyTo(call.getMethodDescriptor(), headers);
+        clientRepeats = GoClient.repeats(call.getMethodDescriptor(), headers);
+        movable = clientRepeats;
         work = scope.onEnd(this::tellEnd);
         memory = connection.beginCall(stream, work, limits);
         Http2Intake intake = connection.intake();
@@ -94,12 +100,37 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         return connection;
     }
 
+    boolean isWatch() {
+        return kind == CallKind.WATCH;
+    }
+
+    /** Whether the call goes to another member if it is sent back. */
+    boolean isMovable() {
+        return movable;
+    }
+
+    void movable(boolean goesElsewhere) {
+        movable = goesElsewhere;
+        RequestContext request = identified;
+        if (request != null) {
+            request.movable(goesElsewhere);
+        }
+    }
+
+    /** If the call is sent back, a pause passes, then a task runs, and then the client gets the status. */
+    synchronized void whenSentBack(Duration pause, Runnable task) {
+        detour = new Detour(pause, task);
+    }
+
+    /** Whether the call has met an obstacle, and its client may find another member. */
+    synchronized boolean isOnDetour() {
+        return detour != null;
+    }
+
     /** Ties an identified request to this call, and returns the context for its service. */
     Context adopt(RequestContext request) {
         identified = request.in(memory);
-        if (clientRetries) {
-            request.retriedByClient();
-        }
+        request.movable(movable);
         if (kind != CallKind.SHORT) {
             guard(request);
             if (PiecewiseCall.isOfGrpcServer(this)) {
@@ -208,7 +239,24 @@ final class LimitedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             if (beforeClose != null) {
                 beforeClose.accept(status);
             }
-            super.close(clientRetries ? WriteRetries.translate(status) : status, trailers);
+            if (clientRepeats && GoClient.isSentBack(status)) {
+                sendBack(GoClient.sendBack(getMethodDescriptor()), trailers);
+            } else {
+                super.close(status, trailers);
+            }
+        }
+    }
+
+    private void sendBack(Status status, Metadata trailers) {
+        Detour planned = detour == null ? new Detour(Duration.ZERO, () -> {}) : detour;
+        Runnable send = () -> {
+            planned.task().run();
+            super.close(status, trailers);
+        };
+        if (planned.pause().isZero()) {
+            send.run();
+        } else {
+            scope.schedule(connection.loop(), planned.pause(), send);
         }
     }
 

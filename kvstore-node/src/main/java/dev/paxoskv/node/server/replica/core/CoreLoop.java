@@ -277,7 +277,8 @@ public final class CoreLoop implements Worker.Task {
                     envelopes.forEach(envelope -> step(new SessionInput.Received<>(envelope)));
                 case CoreInput.Write(byte[] payload, RequestFuture<Reply> reply) -> {
                     if (isWanted(reply, now)) {
-                        clientWrites.add(new SessionInput.Write(requests.addWrite(reply), payload, deadlineTicks));
+                        clientWrites.add(new SessionInput.Write(
+                                requests.addWrite(reply), payload, deadlineTicks, reply.isMovable()));
                     }
                 }
                 case CoreInput.Read read -> {} // started already
@@ -305,7 +306,7 @@ public final class CoreLoop implements Worker.Task {
         List<SessionInput.Read> reads = new ArrayList<>();
         for (CoreInput input : inputs) {
             if (input instanceof CoreInput.Read(RequestFuture<ReadView> view) && isWanted(view, now)) {
-                reads.add(new SessionInput.Read(requests.addRead(view), deadlineTicks));
+                reads.add(new SessionInput.Read(requests.addRead(view), deadlineTicks, view.isMovable()));
             }
         }
         if (!reads.isEmpty()) {

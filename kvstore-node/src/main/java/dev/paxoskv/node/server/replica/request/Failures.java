@@ -27,6 +27,7 @@ public final class Failures {
                         "no leader was reached in time, so nothing was done; a majority of the members must be running"
                                 + " and connected. Retry, here or at another node");
             case CATCHING_UP -> notServing("this member is still catching up with the log");
+            case SENT_BACK -> notServing("this member cannot make progress at the moment");
             case REMOVED -> notServing("this member was removed from its cluster");
             case OVERLOADED -> overloaded();
         };
@@ -34,6 +35,10 @@ public final class Failures {
 
     public static RequestException noLeader() {
         return notDone(Failure.NO_LEADER);
+    }
+
+    public static RequestException sentBack() {
+        return notDone(Failure.SENT_BACK);
     }
 
     public static RequestException overloaded() {

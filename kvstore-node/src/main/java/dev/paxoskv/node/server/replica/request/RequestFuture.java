@@ -14,6 +14,7 @@ public class RequestFuture<T> extends CompletableFuture<T> {
     private volatile long taken;
     private volatile long committed;
     private volatile long ready;
+    private volatile boolean movable;
 
     public RequestFuture() {
         this(System.nanoTime());
@@ -21,6 +22,16 @@ public class RequestFuture<T> extends CompletableFuture<T> {
 
     public RequestFuture(long submitted) {
         this.submitted = submitted;
+    }
+
+    /** Says whether the client repeats the request at another member. Call it before the request is submitted. */
+    public final RequestFuture<T> movable(boolean repeated) {
+        movable = repeated;
+        return this;
+    }
+
+    public final boolean isMovable() {
+        return movable;
     }
 
     protected final boolean isTaken() {

@@ -68,7 +68,7 @@ class WatchServiceTest {
     void start() throws IOException {
         HttpPort http = TestPorts.of(List.of(), null);
         PortBudgets budgets = http.limits().budgets();
-        LeaderRequirement leader = new LeaderRequirement(() -> store.status().isReady(), loops);
+        LeaderRequirement leader = new LeaderRequirement(() -> store.status().isReady(), () -> false, loops);
         server = http.protocols()
                 .serve(NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))
                 .channelFactory(Sockets::newPort)

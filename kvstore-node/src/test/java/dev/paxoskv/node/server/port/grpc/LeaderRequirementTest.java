@@ -24,7 +24,7 @@ class LeaderRequirementTest {
     @BeforeEach
     void start() {
         clock.freezeTime();
-        requirement = new LeaderRequirement(() -> hasLeader, clock.eventLoop());
+        requirement = new LeaderRequirement(() -> hasLeader, () -> false, clock.eventLoop());
     }
 
     @Test
@@ -48,8 +48,10 @@ class LeaderRequirementTest {
     }
 
     private void passSecond() {
-        clock.advanceTimeBy(1, TimeUnit.SECONDS);
-        clock.runScheduledPendingTasks();
+        for (int half = 0; half < 2; half++) {
+            clock.advanceTimeBy(500, TimeUnit.MILLISECONDS);
+            clock.runScheduledPendingTasks();
+        }
     }
 
     private <Q, A> String call(MethodDescriptor<Q, A> method, boolean needsLeader) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** etcd's Go client must repeat the writes that a member rejects because it does not serve, and no others. */
-class WriteRetriesTest {
+class GoClientTest {
     private static final String REPEATABLE = "UNAVAILABLE: there is no connection available";
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).build();
@@ -86,15 +86,6 @@ class WriteRetriesTest {
         assertThatThrownBy(() -> asGoClient().compact(compaction)).hasMessage(REPEATABLE);
         assertThatThrownBy(() -> asGoClient().range(get())).hasMessage("UNAVAILABLE: etcdserver: server stopped");
         assertThat(connection.answer(PUT)).isEqualTo("UNAVAILABLE: etcdserver: server stopped");
-    }
-
-    @Test
-    void onlyTheWritesOfTheGoClientDoNotWaitWhileTheMemberCatchesUp() {
-        etcd.store.catchUp();
-
-        assertThatThrownBy(() -> asGoClient().put(PUT)).hasMessage(REPEATABLE);
-        connection.kv().put(PUT);
-        assertThat(version()).isOne();
     }
 
     @ParameterizedTest
