@@ -70,6 +70,16 @@ spec:
             summary: PaxosKV member {{ $labels.pod }} is not ready
             description: "{{ $labels.namespace }}/{{ $labels.pod }} is running, but has not served linearizable requests for ten minutes. Other members of the cluster do."
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvmembernotready
+        - alert: PaxosKVMemberImpaired
+          expr: |-
+            paxoskv_impaired{paxoskv_dev_cluster!=""} > 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: PaxosKV member {{ $labels.pod }} is impaired
+            description: "{{ $labels.namespace }}/{{ $labels.pod }} has had the fault {{ $labels.cause }} for two minutes. Clients may not notice it, but the cluster tolerates fewer further faults."
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvmemberimpaired
         - alert: PaxosKVMemberLags
           # Compares times, not numbers of entries: at a high write rate, many entries take little time.
           expr: |-

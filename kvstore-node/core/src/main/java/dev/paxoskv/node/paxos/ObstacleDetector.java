@@ -1,6 +1,7 @@
 package dev.paxoskv.node.paxos;
 
 import dev.paxoskv.node.paxos.model.Configuration;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.model.Obstacle.Cause;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,18 @@ final class ObstacleDetector {
     /** The obstacle at the last tick; null if there was none. */
     @Nullable Obstacle obstacle() {
         return obstacle;
+    }
+
+    /** The lasting fault of this member; null if it has none. */
+    @Nullable Impairment impairment() {
+        Cause lasting = obstacle != null && obstacle.lasting() ? obstacle.cause() : null;
+        if (lasting == Cause.HUNG_DISK || disk.isHung(tuning)) {
+            return Impairment.HUNG_DISK;
+        }
+        if (lasting == Cause.CUT_OFF) {
+            return Impairment.CUT_OFF;
+        }
+        return lasting == null ? null : Impairment.STANDSTILL;
     }
 
     long applied() {

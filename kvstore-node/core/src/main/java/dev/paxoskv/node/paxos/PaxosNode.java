@@ -31,6 +31,7 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Configurations;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Obstacle;
 import java.util.List;
@@ -503,7 +504,8 @@ public final class PaxosNode {
                 outbox.durableUpTo(),
                 removed,
                 proposer.progress(now),
-                history.cause());
+                history.cause(),
+                obstacles.impairment());
     }
 
     private Configuration lastSettled() {
@@ -538,6 +540,7 @@ public final class PaxosNode {
      * @param removed whether this member was removed
      * @param progress the progress of the members, by id; empty if this node is not the leader
      * @param election why it follows its current ballot
+     * @param impairment its lasting fault; null if it has none
      */
     public record Status(
             Effect.Role role,
@@ -556,7 +559,8 @@ public final class PaxosNode {
             long durableUpTo,
             boolean removed,
             Map<MemberId, Progress> progress,
-            ElectionCause election) {}
+            ElectionCause election,
+            @Nullable Impairment impairment) {}
 
     /**
      * The progress of a member, as the leader knows it.

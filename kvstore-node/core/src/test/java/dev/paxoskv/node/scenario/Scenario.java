@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.Tuning;
 import dev.paxoskv.node.paxos.message.Envelope;
 import dev.paxoskv.node.paxos.message.Message;
 import dev.paxoskv.node.paxos.model.Change;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.simulation.ScriptedCluster;
@@ -52,6 +53,7 @@ import java.util.function.Predicate;
  *     w1 done | w1 open       a request is answered or not
  *     w1 back                 a request was sent back without an effect
  *     obstacle A CUT_OFF      A has an obstacle with this cause, or {@code none}; may be followed by {@code lasting}
+ *     impaired A HUNG_DISK    A reports this impairment, or {@code none}
  *     c1 is done              a change or transfer is done, or unknown, open, or rejected for this reason
  *     voters ABC, learners D  the members of the last chosen configuration; or {@code none}
  *     settled                 that configuration is settled
@@ -274,6 +276,9 @@ final class Scenario {
                         : Arrays.stream(words).skip(1).anyMatch(name -> cluster.leader() == node(name));
             case "claims" -> cluster.believesToLead(node(words[1]));
             case "obstacle" -> hasObstacle(words);
+            case "impaired" ->
+                cluster.status(node(words[1])).impairment()
+                        == (words[2].equals("none") ? null : Impairment.valueOf(words[2]));
             case "level" -> cluster.isLevel();
             case "behind" -> cluster.chosen() - cluster.applied(node(words[1])) >= integer(words[2]);
             case "copies" -> cluster.copies() <= integer(words[1]);

@@ -221,6 +221,11 @@ public record ClusterStatus(
             return Optional.of(
                     alarm(member, "no_space", "has no space for more data.", SpaceAdvice.of(status.space())));
         }
+        // without a leader, the alarm for the whole cluster has the cause
+        Optional<Alarm> impaired = Impairments.of(reported).filter(_ -> leader().isPresent());
+        if (impaired.isPresent()) {
+            return impaired;
+        }
         if (!status.state().equals("serving") || (!status.ready() && leader().isPresent())) {
             return Optional.of(
                     alarm(

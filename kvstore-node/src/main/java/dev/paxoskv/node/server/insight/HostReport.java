@@ -11,17 +11,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a member knows about its machine. Only members see it; clients get the notices that follow from it.
+ * What a member knows about its machine. Only members see it; clients get the alarms and notices that follow from it.
  *
  * @param clockMillis the time of day at which it answered, since 1970
  * @param missing the optional features that its operating system lacks
  * @param kept the data that recoveries have moved aside
  * @param staleRootPassword whether its file with the password of root differs from the password that the cluster stores
+ * @param impairment the name of its {@link dev.paxoskv.node.paxos.model.Impairment} in lower case; null if it reports none
  */
 public record HostReport(
-        long clockMillis, List<HostFeature.Missing> missing, List<KeptData> kept, boolean staleRootPassword) {
+        long clockMillis,
+        List<HostFeature.Missing> missing,
+        List<KeptData> kept,
+        boolean staleRootPassword,
+        @Nullable String impairment) {
+    /** Creates the report of a member without an impairment. */
+    public HostReport(
+            long clockMillis, List<HostFeature.Missing> missing, List<KeptData> kept, boolean staleRootPassword) {
+        this(clockMillis, missing, kept, staleRootPassword, null);
+    }
+
     /** Clocks that NTP sets differ by far less. */
     static final long TOLERATED_SKEW_MILLIS = 1000;
 

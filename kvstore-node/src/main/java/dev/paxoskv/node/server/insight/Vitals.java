@@ -5,6 +5,7 @@ import dev.paxoskv.client.internal.wire.Placed;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.node.data.recovery.KeptData;
 import dev.paxoskv.node.paxos.model.Ballot;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Placement;
 import dev.paxoskv.node.platform.host.HostFeature;
@@ -52,6 +53,7 @@ public final class Vitals {
     private volatile @Nullable LongFunction<MemberStatus.Shares> shares;
 
     private volatile Supplier<List<HostFeature.Missing>> missing = List::of;
+    private volatile Supplier<@Nullable Impairment> impairment = () -> null;
     private volatile List<KeptData> kept = List.of();
     private volatile boolean staleRootPassword;
     private volatile Placed placement = Placed.NOWHERE;
@@ -117,6 +119,11 @@ public final class Vitals {
         missing = source;
     }
 
+    /** Sets the source of the node's lasting fault. */
+    public void watchImpairment(Supplier<@Nullable Impairment> source) {
+        impairment = source;
+    }
+
     /** Sets the data that recoveries have moved aside. */
     public void keeps(List<KeptData> data) {
         kept = data;
@@ -129,7 +136,9 @@ public final class Vitals {
 
     /** Returns the report on the machine, at this time of day. */
     public HostReport host(long clockMillis) {
-        return new HostReport(clockMillis, missing.get(), kept, staleRootPassword);
+        Impairment fault = impairment.get();
+        return new HostReport(
+                clockMillis, missing.get(), kept, staleRootPassword, fault == null ? null : lowerCase(fault));
     }
 
     /** Sets this part of the report. */

@@ -4,6 +4,7 @@ import dev.paxoskv.node.paxos.PaxosNode;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.session.SessionNode;
+import dev.paxoskv.node.server.replica.request.Failures;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,14 @@ record CoreView(
     static CoreView of(SessionNode<?> node) {
         return new CoreView(
                 node.status(), node.isSessionOpen(), node.pendingWrites(), node.pendingReads(), node.obstacle());
+    }
+
+    /** Why the node is not ready although it has a leader; empty unless its state has stood still for long. */
+    String standstill() {
+        if (obstacle == null || !obstacle.lasting() || obstacle.cause() == Obstacle.Cause.CUT_OFF) {
+            return "";
+        }
+        return obstacle.cause() == Obstacle.Cause.HUNG_DISK ? Failures.HUNG_DISK : Failures.STANDSTILL;
     }
 
     ClusterView clusterView(NodeStatus node) {

@@ -11,6 +11,7 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Obstacle;
@@ -182,6 +183,14 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         return ofCore == null ? phaseForClients().obstacle() : ofCore;
     }
 
+    /** A member that loads or copies its data, or whose volume is full, reports that instead. */
+    @Override
+    public @Nullable Impairment impairment() {
+        String detail = phaseForClients().detail();
+        boolean isExplained = around.space().isStalled() || !(detail.isEmpty() || detail.equals(Failures.HUNG_DISK));
+        return isExplained ? null : threads.coreView().protocol().impairment();
+    }
+
     /** The retry of an executed write adds no data. */
     private boolean hasStoredResult(Operation command) {
         SessionWrite attempt = SessionWrite.in(command);
@@ -333,7 +342,7 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         }
         return new NodeStatus(
                 here.state(),
-                here.detail(),
+                here.detail().isEmpty() ? now.standstill() : here.detail(),
                 self,
                 name,
                 Optional.of(genesis),

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.server.replica;
 
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.server.replica.request.RequestFuture;
@@ -45,6 +46,11 @@ public interface ReplicatedStore {
 
     /** Why this node cannot make progress while other members may; null if nothing shows that. Cheap. */
     default @Nullable Obstacle obstacle() {
+        return null;
+    }
+
+    /** The lasting fault of this node; null if it has none. */
+    default @Nullable Impairment impairment() {
         return null;
     }
 

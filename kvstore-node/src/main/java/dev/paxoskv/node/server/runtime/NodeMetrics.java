@@ -3,6 +3,7 @@ package dev.paxoskv.node.server.runtime;
 import dev.paxoskv.node.data.storage.StorageListener;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Exclusion;
 import dev.paxoskv.node.platform.scope.PeriodicTasks;
@@ -198,6 +199,12 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     void data(ReplicatedStore store, Supplier<DataMemory> memory) {
         new FollowMetrics(registry, store).register();
         new SessionMetrics(registry, store).register();
+        for (Impairment cause : Impairment.values()) {
+            Gauge.builder("paxoskv.impaired", () -> store.impairment() == cause ? 1 : 0)
+                    .description("1 while this node has this lasting fault, which clients may not notice")
+                    .tag("cause", cause.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
         gauge(() -> store, "paxoskv.keys", "Number of keys", _ -> ofView(store, ReadView::size));
         gauge(
                 () -> store,

@@ -130,6 +130,7 @@ public final class Server {
         metrics.reportTo(services.overview().connect(node::ask));
         vitals = metrics.vitals();
         vitals.watchSecurity(this::security);
+        vitals.watchImpairment(service::impairment);
         HostCheck.start(vitals);
         vitals.place(config.placement());
         endpoint.serveReports(this::report);

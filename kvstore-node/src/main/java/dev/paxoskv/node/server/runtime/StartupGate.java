@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ClusterId;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.model.Obstacle;
@@ -153,6 +154,12 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     public @Nullable Obstacle obstacle() {
         Replica running = replica;
         return running == null ? new Obstacle(Obstacle.Cause.STARTING, false) : running.obstacle();
+    }
+
+    @Override
+    public @Nullable Impairment impairment() {
+        Replica running = admitted();
+        return running == null ? null : running.impairment();
     }
 
     @Override

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.client.internal.wire.Alarm;
 import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.client.internal.wire.Placed;
+import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.node.paxos.Effect;
 import dev.paxoskv.node.paxos.model.Ballot;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Genesis;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.paxos.standing.Exclusion;
@@ -67,6 +69,36 @@ class ClusterStatusTest {
 
     private static Reported up(int id, int leader, long index, SpaceStatus space) {
         return new Reported(member(id), true, new Vitals(() -> 0).report(node(id, leader, index, space), "", 0), null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CUT_OFF, is cut off", "HUNG_DISK, has a disk that does not respond", "STANDSTILL, applies no writes"})
+    void anImpairedMemberIsNamedWithTheCause(Impairment impairment, String problem) {
+        Vitals vitals = new Vitals(() -> 0);
+        assertThat(withThirdMember(vitals).alarms()).isEmpty();
+
+        vitals.watchImpairment(() -> impairment);
+
+        assertThat(withThirdMember(vitals).health()).isEqualTo("degraded");
+        assertThat(withThirdMember(vitals).alarms()).singleElement().satisfies(alarm -> {
+            assertThat(alarm.code()).isEqualTo("impaired");
+            assertThat(alarm.problem()).startsWith("n3 " + problem);
+        });
+    }
+
+    private static ClusterStatus withThirdMember(Vitals vitals) {
+        Reported third = new Reported(
+                member(3),
+                true,
+                up(3, 1, vitals).status(),
+                null,
+                Pressure.NONE,
+                new HostReport.Received("n3", Wire.read(Wire.write(vitals.host(0)), HostReport.class), 0, 0));
+        Vitals healthy = new Vitals(() -> 0);
+        return new ClusterStatus(
+                node(1, 1, 20_000, SpaceStatus.UNLIMITED),
+                List.of(up(1, 1, healthy), up(2, 1, healthy), third),
+                Map.of());
     }
 
     static Reported up(int id, int leader, Vitals vitals) {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.node.cluster.Await;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.Tuning;
+import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.server.replica.request.Failures;
 import dev.paxoskv.node.simulation.Tier;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
+import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,6 +134,9 @@ class HungDiskTest {
             Await.nextCheck();
         }
 
+        while (hung.impairment() != Impairment.HUNG_DISK) {
+            Await.nextCheck();
+        }
         int postponed = disks.get(follower).checkpoints();
         releaseDisk(follower);
         while (disks.get(follower).checkpoints() == postponed) {
@@ -151,7 +156,10 @@ class HungDiskTest {
             put(other, "key-" + i);
         }
         assertThat(hung.status().isReady()).isFalse();
-        assertThat(hung.read(Consistency.LINEARIZABLE)).isCompletedExceptionally();
+        assertThat(hung.readUnlessObstructed(Principal.NODE)).failsWithin(Duration.ofSeconds(30));
+        while (!hung.read(Consistency.LINEARIZABLE).isCompletedExceptionally()) {
+            Await.nextCheck(); // other clients wait until the disk counts as hung
+        }
         assertThat(hung.read(Consistency.STALE)).isCompleted();
 
         releaseDisk(follower);

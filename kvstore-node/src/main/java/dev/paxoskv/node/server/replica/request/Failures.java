@@ -17,6 +17,9 @@ public final class Failures {
     /** Why a member with a hung disk serves no linearizable requests when it cannot follow the other members. */
     public static final String HUNG_DISK = "the disk of this member does not respond";
 
+    /** Why a member is not ready that has applied nothing for a second, while others have. */
+    public static final String STANDSTILL = "the state of this member stands still behind that of the others";
+
     private Failures() {}
 
     public static RequestException notDone(Failure failure) {
