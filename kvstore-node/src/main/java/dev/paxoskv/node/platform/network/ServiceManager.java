@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jboss.logging.Logger;
 
-/** Reports to systemd, which stops a service of {@code Type=notify} that does not say in time that it is ready. */
+/** Reports to systemd, which stops a service that does not say in time that it is ready, or that it is still alive. */
 public final class ServiceManager {
     private static final Logger LOG = Logger.getLogger(ServiceManager.class);
 
@@ -22,18 +22,18 @@ public final class ServiceManager {
             return;
         }
         try {
-            reportReady(address);
+            send(address, "READY=1");
         } catch (IOException | ChannelException failure) {
             LOG.warnf("cannot tell systemd at %s that the node is ready; use Type=exec: %s", address, failure);
         }
     }
 
     /** The address is a path, or an abstract name after an at sign. The JDK has no Unix sockets for datagrams. */
-    static void reportReady(String address) throws IOException {
+    static void send(String address, String state) throws IOException {
         if (!Epoll.isAvailable()) {
             throw new IOException("Netty's library for Linux is not loaded");
         }
-        byte[] message = "READY=1".getBytes(StandardCharsets.US_ASCII);
+        byte[] message = state.getBytes(StandardCharsets.US_ASCII);
         Socket socket = Socket.newSocketDomainDgram();
         try {
             socket.connect(new DomainSocketAddress(address.replaceFirst("^@", "\0")));

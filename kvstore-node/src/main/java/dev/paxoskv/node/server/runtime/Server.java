@@ -7,6 +7,7 @@ import dev.paxoskv.node.platform.input.Causes;
 import dev.paxoskv.node.platform.memory.MemoryPlan;
 import dev.paxoskv.node.platform.network.Listener;
 import dev.paxoskv.node.platform.network.ServiceManager;
+import dev.paxoskv.node.platform.network.ServiceWatchdog;
 import dev.paxoskv.node.platform.scope.PeriodicTasks;
 import dev.paxoskv.node.platform.tls.NodeTls;
 import dev.paxoskv.node.server.config.Binds;
@@ -195,6 +196,9 @@ public final class Server {
             started.openAccess.start(started.housekeeping);
             started.learnerLag.start(started.housekeeping, started.service::view);
             started.readyFile.start();
+            ServiceWatchdog.of(System.getenv())
+                    .ifPresent(watchdog -> started.housekeeping.every(
+                            "watchdog", Duration.ZERO, watchdog.interval(), watchdog::reportAlive));
         } catch (IOException | RuntimeException e) {
             started.stop();
             throw e;

@@ -28,7 +28,7 @@ class ServiceManagerTest {
         Socket systemd = Socket.newSocketDomainDgram();
         try {
             systemd.bind(new DomainSocketAddress(prefix.replace('@', '\0') + path));
-            ServiceManager.reportReady(prefix + path);
+            ServiceManager.send(prefix + path, "READY=1");
             ByteBuffer received = ByteBuffer.allocateDirect(64);
             received.limit(systemd.read(received, 0, received.capacity()));
             assertThat(StandardCharsets.US_ASCII.decode(received).toString()).isEqualTo("READY=1");
@@ -39,6 +39,6 @@ class ServiceManagerTest {
 
     @Test
     void failsIfNobodyListens() {
-        assertThatIOException().isThrownBy(() -> ServiceManager.reportReady(directory + "/missing"));
+        assertThatIOException().isThrownBy(() -> ServiceManager.send(directory + "/missing", "READY=1"));
     }
 }
