@@ -1718,6 +1718,9 @@ def _condition_failed(answer: _Answer, key: bytes, if_revision: int | None) -> C
 
 _JSON = {"Content-Type": "application/json"}
 
+# Asks a member that cannot make progress to send a write back, and marks that response.
+_FAILOVER = "X-KV-Failover"
+
 
 @dataclass(frozen=True)
 class _Request:
@@ -1772,6 +1775,8 @@ class _Attempt:
         self.ready = True
         self.found_closed = False
         """Whether it failed only because an idle connection was no longer open."""
+        self.sent_back = False
+        """Whether the member could have kept the write, but another one may serve it sooner."""
         self._request = request
         self._deadline = deadline
         self._reused = False
@@ -1857,6 +1862,7 @@ class _Attempt:
         outcome = answer.problem.get("outcome", "unknown" if answer.status >= 500 else "none")
         if request.is_write and outcome != "none":
             raise OutcomeUnknown(f"{url}: {answer.reason}{_MAYBE_APPLIED}", answer.status, answer.code)
+        self.sent_back = _FAILOVER in request.headers and _FAILOVER in answer.headers
         doubted = request.doubt is not None and request.doubt(answer)
         return answer.checked() if _ERRORS.get(answer.status) is Unavailable and not doubted else answer
 
@@ -1954,6 +1960,8 @@ class _Failover:
         if len(self._open) >= _MAX_OPEN_ATTEMPTS:
             self._open.pop(0).cancel()
         request = self._request
+        if request.is_write and not self._round and not self._failures and self._routes.has_choice():
+            request = replace(request, headers={**request.headers, _FAILOVER: "true"})
         attempt = _Attempt(route, request, self._deadline)
         self._round.append(attempt)
         self._open.append(attempt)
@@ -2055,7 +2063,10 @@ class _Failover:
     def _failed(self, attempt: _Attempt, reason: Unavailable) -> None:
         address = f" ({attempt.address})" if len(attempt.route.addresses) > 1 and attempt.address else ""
         self._failures[self._routes.position(attempt.route), attempt.route.endpoint.url + address] = reason
-        if attempt.found_closed:
+        if attempt.sent_back:  # the member is asked again, after the others
+            self._routes.avoid(attempt.target)
+            self._order = self._order[1:] + self._order[:1]
+        if attempt.found_closed or attempt.sent_back:
             self._round = [other for other in self._round if other is not attempt]
 
     def _ask_next(self) -> bool:

@@ -27,6 +27,10 @@ class _MemberHandler(_Handler):
         elif self.headers.get("X-KV-Cluster-Id", "*") not in ("*", node.cluster):
             self.rfile.read(int(self.headers.get("Content-Length", 0)))
             self._begin(503, problem(503, "wrong_cluster")[2])
+        elif node.obstructed and self.headers.get("X-KV-Failover") == "true":
+            self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            node.ignored.put("sent back")
+            self._begin(503, problem(503, "not_serving")[2], {"X-KV-Failover": "true"})
         elif self.path.startswith("/api/v1/watch") and not node.fault("GET", self.path):
             self._begin(200, b"event: progress\nid: 9\n\n")
             self.ended = threading.Event()
@@ -40,8 +44,10 @@ class _MemberHandler(_Handler):
 
     do_GET = do_PUT = do_POST = do_DELETE = _serve
 
-    def _begin(self, status: int, body: bytes) -> None:
+    def _begin(self, status: int, body: bytes, headers: dict[str, str] | None = None) -> None:
         self.send_response(status)
+        for name, value in (headers or {}).items():
+            self.send_header(name, value)
         self.send_header("Connection", "close")
         self.end_headers()
         self.wfile.write(body)
@@ -66,7 +72,7 @@ class WithMembers(WithNode):
         for member in self.members:
             member.RequestHandlerClass = _MemberHandler
             member.data, member.streams, member.ignored = self.node.data, self.streams, self.ignored
-            member.cluster, member.hangs = "0a", lambda method, path: False
+            member.cluster, member.hangs, member.obstructed = "0a", lambda method, path: False, False
         self.client = self.connect()
         self.patch("RETRY_PAUSE", 0.01)
 
@@ -122,6 +128,23 @@ class FailoverTest(WithMembers):
         self.freeze(self.members[2])
         self.connect().put("k", "3")
         self.assertEqual(3, self.node.data[b"k"].version)
+
+    def test_a_write_that_is_sent_back_goes_to_the_next_member_and_waits_there(self) -> None:
+        self.patch("_Failover._patience", lambda _: LIMIT)
+        for member in self.members:
+            member.obstructed = True
+        self.client.put("k", "v")
+        self.assertEqual(1, self.ignored.qsize())
+        self.assertEqual([0, 1, 0], [len(member.requests) for member in self.members])
+
+    def test_a_member_that_has_sent_a_write_back_is_the_last_resort(self) -> None:
+        self.patch("_Failover._patience", lambda _: LIMIT)
+        self.node.obstructed = True
+        for member in self.members[1:]:
+            member.fault = lambda method, path: problem(503, "no_leader")
+        self.client.put("k", "v")
+        self.assertEqual(1, self.ignored.qsize())
+        self.assertEqual(["PUT /api/v1/kv/k"], self.node.requests)
 
     def test_a_write_that_hangs_goes_to_no_other_member(self) -> None:
         for member in self.members:

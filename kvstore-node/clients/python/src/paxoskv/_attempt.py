@@ -15,7 +15,7 @@ from ._deadline import _Deadline, _Input
 from ._errors import _ERRORS, OutcomeUnknown, Unavailable
 from ._events import _Stream
 from ._pool import _Connection, _now
-from ._request import _Request
+from ._request import _FAILOVER, _Request
 from ._route import _Route, _Target
 
 _MAYBE_APPLIED = "; the write may have been applied"
@@ -35,6 +35,8 @@ class _Attempt:
         self.ready = True
         self.found_closed = False
         """Whether it failed only because an idle connection was no longer open."""
+        self.sent_back = False
+        """Whether the member could have kept the write, but another one may serve it sooner."""
         self._request = request
         self._deadline = deadline
         self._reused = False
@@ -120,6 +122,7 @@ class _Attempt:
         outcome = answer.problem.get("outcome", "unknown" if answer.status >= 500 else "none")
         if request.is_write and outcome != "none":
             raise OutcomeUnknown(f"{url}: {answer.reason}{_MAYBE_APPLIED}", answer.status, answer.code)
+        self.sent_back = _FAILOVER in request.headers and _FAILOVER in answer.headers
         doubted = request.doubt is not None and request.doubt(answer)
         return answer.checked() if _ERRORS.get(answer.status) is Unavailable and not doubted else answer
 

@@ -5,13 +5,14 @@ import ssl
 import threading
 from collections.abc import Callable
 from contextlib import nullcontext
+from dataclasses import replace
 
 from ._answer import _Answer
 from ._attempt import _Attempt
 from ._deadline import _Deadline
 from ._errors import OutcomeUnknown, Unavailable, _Unanswered
 from ._green import _queue_in_hub
-from ._request import _Request
+from ._request import _FAILOVER, _Request
 from ._route import _Route, _Routes
 from ._threads import _aside_in_hub
 
@@ -80,6 +81,8 @@ class _Failover:
         if len(self._open) >= _MAX_OPEN_ATTEMPTS:
             self._open.pop(0).cancel()
         request = self._request
+        if request.is_write and not self._round and not self._failures and self._routes.has_choice():
+            request = replace(request, headers={**request.headers, _FAILOVER: "true"})
         attempt = _Attempt(route, request, self._deadline)
         self._round.append(attempt)
         self._open.append(attempt)
@@ -181,7 +184,10 @@ class _Failover:
     def _failed(self, attempt: _Attempt, reason: Unavailable) -> None:
         address = f" ({attempt.address})" if len(attempt.route.addresses) > 1 and attempt.address else ""
         self._failures[self._routes.position(attempt.route), attempt.route.endpoint.url + address] = reason
-        if attempt.found_closed:
+        if attempt.sent_back:  # the member is asked again, after the others
+            self._routes.avoid(attempt.target)
+            self._order = self._order[1:] + self._order[:1]
+        if attempt.found_closed or attempt.sent_back:
             self._round = [other for other in self._round if other is not attempt]
 
     def _ask_next(self) -> bool:

@@ -10,6 +10,9 @@ from ._threads import _Signal
 
 _JSON = {"Content-Type": "application/json"}
 
+# Asks a member that cannot make progress to send a write back, and marks that response.
+_FAILOVER = "X-KV-Failover"
+
 
 @dataclass(frozen=True)
 class _Request:

@@ -19,6 +19,9 @@ info:
     A request below `/api/v1` can have the header `X-KV-Cluster-Id`, with `*` or the id of a cluster. The response then
     has the cluster's id in the same header. A node of another cluster answers with 503 `wrong_cluster`.
 
+    With the header `X-KV-Failover: true`, a request does not wait at a member that cannot make progress. If it has had no
+    effect, it gets 503 `not_serving` with the same header, and the client should try another member.
+
     A key has at most 64 KiB, or 4 KiB in a URI. By default, a value has at most 1.5 MiB.
 servers:
   - url: /

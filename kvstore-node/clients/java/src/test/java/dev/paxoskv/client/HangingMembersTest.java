@@ -26,6 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A scripted node without a response hangs. */
 class HangingMembersTest extends TwoNodes {
+    private static final String FAILOVER = "X-KV-Failover: true";
+    private static final String SENT_BACK =
+            problem(503, "not_serving", "none").replaceFirst("\r\n", "\r\n" + FAILOVER + "\r\n");
+
     private static final String COUNT = json("{'count':3}");
 
     private ClientBuilder hedging() {
@@ -71,6 +75,26 @@ class HangingMembersTest extends TwoNodes {
         first.answers(json(""));
 
         assertThat(kv.put("a", "1")).isEqualTo(7);
+    }
+
+    @Test
+    void aWriteThatIsSentBackGoesToTheNextMemberAndWaitsThere() {
+        first.answers(SENT_BACK);
+        second.answers(json(""));
+
+        assertThat(kv.put("a", "1")).isEqualTo(7);
+        assertThat(first.requests()).singleElement().asString().contains(FAILOVER);
+        assertThat(second.requests()).singleElement().asString().doesNotContain(FAILOVER);
+    }
+
+    @Test
+    void aMemberThatHasSentAWriteBackIsTheLastResort() {
+        List.of(first, second).forEach(node -> node.readiness(problem(503, "", "")));
+        first.answers(SENT_BACK, json(""));
+        second.answers(problem(503, "no_leader", "none"));
+
+        assertThat(kv.put("a", "1")).isEqualTo(7);
+        assertThat(first.requests()).map(request -> request.contains(FAILOVER)).containsExactly(true, false);
     }
 
     @Test

@@ -161,7 +161,7 @@ public final class RequestContext {
     }
 
     /** A request that has changed something cannot be repeated. */
-    boolean isMovable() {
+    public boolean isMovable() {
         return movable && !mayHaveTakenEffect();
     }
 

@@ -2,6 +2,7 @@ package dev.paxoskv.node.server.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.paxos.model.Obstacle;
 import dev.paxoskv.node.server.api.LocalKeyValueService;
 import dev.paxoskv.node.server.replica.request.RequestException.Kind;
 import dev.paxoskv.node.server.replica.space.SpaceStatus;
@@ -23,6 +24,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResourcesTest extends HttpTestBase {
 
     private static final String LIST = "/api/v1/kv";
+
+    @Test
+    void anObstacleSendsBackOnlyTheRequestsThatAskForIt() {
+        String failover = "X-KV-Failover";
+        assertThat(request().header(failover, "true").put(LIST + "/a").statusCode())
+                .isLessThan(300);
+
+        store.obstruct(new Obstacle(Obstacle.Cause.CUT_OFF, false));
+        Response sentBack = request().header(failover, "true").put(LIST + "/b");
+
+        assertProblem(sentBack, 503, "not_serving");
+        assertThat(sentBack.header(failover)).isEqualTo("true");
+        put("c", "waits");
+        assertThat(keys(request().get(LIST))).containsExactly("a", "c");
+    }
 
     @Test
     void aListShowsKeysValuesAndRevisions() {

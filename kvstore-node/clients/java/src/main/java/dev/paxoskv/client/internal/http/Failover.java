@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class Failover {
     private static final Set<String> OVERLOADED = Set.of("overloaded", "too_many_requests");
 
+    /** Asks a member that cannot make progress to send a write back, and marks that response. */
+    private static final String FAILOVER_HEADER = "X-KV-Failover";
+
     private final RestClient client;
     private final Supplier<Call> calls;
     private final Call call;
@@ -170,20 +173,27 @@ final class Failover {
 
     private @Nullable Answer round(Supplier<Call> bound, boolean first) {
         Round round = new Round(client, rejections);
+        boolean movable =
+                first && call.effect() == Call.Effect.WRITE && !client.routes().isSingle();
         while (first ? !isReplaced() : mayRetry()) {
             Route route = round.next(deadline, mayRetry());
             if (route == null || isTooLate(round)) {
                 break;
             }
             long start = System.nanoTime();
-            Attempt attempt = attempt(route, bound);
+            Attempt attempt = attempt(route, movable ? () -> bound.get().header(FAILOVER_HEADER, "true") : bound);
             Answer answer = attempt == null ? null : judge(attempt);
             if (answer != null) {
                 return answer;
             }
-            if (attempt != null && attempt.answer() != null) {
+            Answer rejection = attempt == null ? null : attempt.answer();
+            if (rejection != null) {
                 slowestRejection = Math.max(slowestRejection, System.nanoTime() - start);
+                if (movable && !rejection.header(FAILOVER_HEADER).isEmpty()) {
+                    round.keepAsLastResort(route);
+                }
             }
+            movable = false;
             if (first && isBulk()) {
                 deadline.extend();
             }

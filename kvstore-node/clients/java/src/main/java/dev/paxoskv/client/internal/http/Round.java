@@ -44,6 +44,12 @@ final class Round {
         return route;
     }
 
+    /** A member that has sent a write back can still keep it until it has a leader, if no other member is ready. */
+    void keepAsLastResort(Route route) {
+        tried.remove(route);
+        chosen = false;
+    }
+
     /** Whether the last choice has just said that it is ready. */
     boolean isReady() {
         return ready;

@@ -38,6 +38,9 @@ public final class Exchange {
 
     static final String KEY = Exchange.class.getName();
 
+    /** A client that has another member to try sends this header, and gets it back if it should do so. */
+    private static final String FAILOVER = "X-KV-Failover";
+
     private static final int BULK_BYTES = 1 << 10;
     private static final Logger LOG = Logger.getLogger(Exchange.class);
 
@@ -71,6 +74,7 @@ public final class Exchange {
                 .from(request.remoteAddress())
                 .within(scope)
                 .in(memory);
+        context.movable("true".equals(request.getHeader(FAILOVER)));
         routing.put(KEY, this).addEndHandler(_ -> scope.end());
     }
 
@@ -287,6 +291,9 @@ public final class Exchange {
             boolean isFromPage = request().headers().contains("X-Requested-With");
             String schemes = isFromPage ? "Bearer" : "Basic realm=\"paxoskv\", Bearer";
             response().putHeader(HttpHeaderNames.WWW_AUTHENTICATE, schemes);
+        }
+        if (!isOver() && problem.status() == 503 && context.isMovable() && services.isObstructed()) {
+            response().putHeader(FAILOVER, "true");
         }
         return problem.document(services.status());
     }
