@@ -5837,7 +5837,7 @@ components:
         | `excluded` | This node has fenced itself for another reason. `problem` has the reason and the remedy. The other members may still serve. |
         | `fenced` | An administrator has fenced the cluster. See src-docs/reference/grpc.md. |
         | `unreachable` | A member does not answer. |
-        | `impaired` | A member is cut off, has a hung disk, or applies no writes. `problem` has the cause. |
+        | `impaired` | A member has bad links, has a hung disk, or applies no writes. `problem` has the cause. |
         | `not_serving` | A member is not ready. |
         | `other_cluster` | A node of another cluster answers at the address of a member. |
         | `diverged` | The data of a member differs from that of this node. |

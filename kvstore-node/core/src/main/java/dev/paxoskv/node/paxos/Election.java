@@ -95,6 +95,10 @@ final class Election {
     private long inForceSince = NEVER;
 
     private long disconnectedSince;
+    private long overdueSince;
+
+    /** The member through which this follower reached its leader at the last tick; null if it needs none, or has none. */
+    private @Nullable MemberId relay;
 
     /** Since when this node would start an election, if it did not give priority to a higher id. */
     private long yieldsSince = NEVER;
@@ -145,6 +149,10 @@ final class Election {
         return overdue;
     }
 
+    @Nullable MemberId relay() {
+        return relay;
+    }
+
     /** Whether the other voters could be a majority with a leader: too few of them are known to be down or without one. */
     boolean othersMayServe(Configuration configuration) {
         List<MemberId> others = new ArrayList<>(configuration.voters());
@@ -187,6 +195,7 @@ final class Election {
             servedAt = now;
             quorumConnected = true;
             overdue = false;
+            relay = null;
         }
     }
 
@@ -222,7 +231,10 @@ final class Election {
     }
 
     void onRequest(MemberId from, ElectionRequest request, long chosenUpTo, long applied) {
-        Health health = new Health(overdue, Math.max(0, chosenUpTo - applied));
+        // stricter than overdue, so that two followers of a dead leader do not take each other for a way to it
+        boolean relays =
+                !overdue && !leader.member().equals(outbox.self()) && now - servedAt <= 2L * tuning.heartbeatTicks();
+        Health health = new Health(overdue, Math.max(0, chosenUpTo - applied), relays);
         outbox.send(from, new ElectionReply(request.round(), highestSeen, leader, quorumConnected, chosenUpTo, health));
         // at most once in a tick: two members can take each other for the leader
         if (from.equals(leader.member()) && isCalm() && askedAt.lastEntry().getValue() < now) {
@@ -297,7 +309,12 @@ final class Election {
         boolean wasQuorumConnected = quorumConnected;
         quorumConnected =
                 leader.member().equals(outbox.self()) ? leading && servesMajority(configuration) : hearsLeader();
+        boolean wasOverdue = overdue;
         overdue = !quorumConnected || !wasServedLately(configuration);
+        if (overdue && !wasOverdue) {
+            overdueSince = now;
+        }
+        relay = overdue && !leader.member().equals(outbox.self()) ? findRelay() : null;
         if (wasQuorumConnected && !quorumConnected) {
             disconnectedSince = now;
         }
@@ -305,7 +322,7 @@ final class Election {
             history.heard();
         }
         boolean isDue = configuration.isVoter(outbox.self()) && isElectionDue(configuration);
-        if (disconnectedSince == now || askedAt.isEmpty() || isRoundDue()) {
+        if (disconnectedSince == now || overdueSince == now || askedAt.isEmpty() || isRoundDue()) {
             askedAllAt = now;
             ask(activeMembers);
         }
@@ -335,17 +352,17 @@ final class Election {
                 && silence + tuning.heartbeatTicks() + USUAL_TICKS < tuning.electionTicks();
     }
     /**
-     * Whether this node is quorum-connected, and still is after this number of ticks without a response.
+     * Whether this node is quorum-connected, and not even overdue after this number of ticks without a response.
      *
      * @param own the ballot that this node leads under
      */
     boolean staysConnected(Configuration configuration, Ballot own, int ticks) {
-        if (!quorumConnected) {
+        if (overdue) {
             return false;
         }
         return leader.member().equals(outbox.self())
-                ? leader.equals(own) && configuration.isMajority(heard(now + ticks))
-                : now + ticks - servedAt <= tuning.electionTicks();
+                ? leader.equals(own) && configuration.isMajority(heard(now + ticks, _ -> tuning.overdueTicks()))
+                : now + ticks - servedAt <= tuning.overdueTicks();
     }
 
     private boolean hearsLeader() {
@@ -362,6 +379,20 @@ final class Election {
         return now - servedAt <= tuning.overdueTicks()
                 || (leader.member().equals(outbox.self())
                         && configuration.isMajority(heard(now, _ -> tuning.overdueTicks())));
+    }
+
+    /** Returns a member that still hears the leader, as it has reported since this node missed the leader. */
+    private @Nullable MemberId findRelay() {
+        for (Map.Entry<MemberId, Peer> each : peers.entrySet()) {
+            Peer peer = each.getValue();
+            if (peer.reply.health().relays()
+                    && peer.reply.leader().equals(leader)
+                    && peer.askedAt >= overdueSince
+                    && now - peer.heardAt <= tuning.overdueTicks()) {
+                return each.getKey();
+            }
+        }
+        return null;
     }
 
     private boolean isElectionDue(Configuration configuration) {

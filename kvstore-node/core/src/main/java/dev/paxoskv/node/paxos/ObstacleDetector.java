@@ -21,6 +21,7 @@ final class ObstacleDetector {
     private long appliedElsewhere;
     private long stillTicks;
     private long obstructedTicks;
+    private long relayedTicks;
     private @Nullable Obstacle obstacle;
 
     ObstacleDetector(Tuning tuning, Election election, DiskLatency disk) {
@@ -43,7 +44,10 @@ final class ObstacleDetector {
         if (lasting == Cause.CUT_OFF) {
             return Impairment.CUT_OFF;
         }
-        return lasting == null ? null : Impairment.STANDSTILL;
+        if (lasting == Cause.STANDSTILL) {
+            return Impairment.STANDSTILL;
+        }
+        return relayedTicks >= LASTING_TICKS ? Impairment.RELAYED : null;
     }
 
     long applied() {
@@ -63,6 +67,7 @@ final class ObstacleDetector {
 
     void tick(Configuration configuration) {
         stillTicks = appliedElsewhere > applied ? stillTicks + 1 : 0;
+        relayedTicks = election.relay() == null ? 0 : relayedTicks + 1;
         Cause cause = cause(configuration);
         obstructedTicks = cause == null ? 0 : obstructedTicks + 1;
         // the election allows for slow links and for peers that stall, and so do the streams
@@ -71,7 +76,7 @@ final class ObstacleDetector {
     }
 
     private @Nullable Cause cause(Configuration configuration) {
-        if (election.isOverdue()) {
+        if (election.isOverdue() && election.relay() == null) {
             return election.othersMayServe(configuration) ? Cause.CUT_OFF : null;
         }
         if (stillTicks <= tuning.overdueTicks()) {

@@ -180,9 +180,14 @@ public final class PaxosNode {
         return !ballot.isBelow(acceptor.promised());
     }
 
-    /** Whether this node hears from a leader that has a quorum, or is such a leader. */
-    public boolean isQuorumConnected() {
-        return election.isQuorumConnected();
+    /** Whether this node is a leader that has a quorum, or hears from one, directly or through a {@link #relay}. */
+    public boolean reachesLeader() {
+        return election.isQuorumConnected() || election.relay() != null;
+    }
+
+    /** The member that passes this node's requests on to the leader; null if they go there directly. */
+    public @Nullable MemberId relay() {
+        return election.relay();
     }
 
     /** Why this node cannot make progress while other members may; null if nothing shows that. */
@@ -489,7 +494,7 @@ public final class PaxosNode {
     public Status status() {
         return new Status(
                 proposer.role(),
-                election.isQuorumConnected() ? election.leader() : Ballot.ZERO,
+                reachesLeader() ? election.leader() : Ballot.ZERO,
                 acceptor.promised(),
                 learner.chosenUpTo(),
                 learner.needsSnapshot(),

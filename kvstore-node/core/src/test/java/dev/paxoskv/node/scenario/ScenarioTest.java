@@ -129,6 +129,12 @@ class ScenarioTest {
                 List.of(ReadDefects.acknowledgesDespiteHigherPromise()));
     }
 
+    @Test
+    @Tag("full")
+    void detectsRelayThatReusesItsIndex() {
+        finds("expect r2 open", "sick-relayed-read.txt", List.of(ReadDefects.relaysAnOldIndex()));
+    }
+
     /** Several voters change at a time here: with one at a time, the majorities would always overlap. */
     @Test
     @Tag("full")

@@ -77,11 +77,12 @@ public final class Describe {
                 "ChosenPage " + from + " " + accepted(entries) + " chosen " + chosen
                         + (truncated > 0 ? " truncated " + truncated : "")
                         + " of an answer up to " + answer;
-            case Message.Forward(var commands) -> "Forward " + commands(commands);
+            case Message.Forward(var commands, boolean relay) ->
+                "Forward " + commands(commands) + (relay ? " to relay" : "");
             case Message.ForwardRejected(long session, var sequences, var reason) ->
                 "ForwardRejected " + session(session) + sequences + " " + reason;
-            case Message.ReadIndexRequest(long request, Ballot acknowledged) ->
-                "ReadIndexRequest " + request + " acknowledges " + ballot(acknowledged);
+            case Message.ReadIndexRequest(long request, Ballot acknowledged, boolean relay) ->
+                "ReadIndexRequest " + request + " acknowledges " + ballot(acknowledged) + (relay ? " to relay" : "");
             case Message.ReadIndexReply(long request, long index) -> "ReadIndexReply " + request + " = " + index;
             case Message.ReadIndexRejected(long request, var reason) -> "ReadIndexRejected " + request + " " + reason;
             case Message.TimeoutNow(Ballot b) -> "TimeoutNow " + ballot(b);

@@ -61,7 +61,8 @@ public final class MessageCodec {
             case Message.ReadIndexRequest request ->
                 out.setReadIndexRequest(PeerMessage.ReadIndexRequest.newBuilder()
                                 .setRequest(request.request())
-                                .setAcknowledged(ballot(request.acknowledged())))
+                                .setAcknowledged(ballot(request.acknowledged()))
+                                .setRelay(request.relay()))
                         .build();
             case Message.ReadIndexReply reply ->
                 out.setReadIndexReply(PeerMessage.ReadIndexReply.newBuilder()
@@ -84,7 +85,8 @@ public final class MessageCodec {
                                 .setQuorumConnected(reply.quorumConnected())
                                 .setChosenUpTo(reply.chosenUpTo())
                                 .setOverdue(reply.health().overdue())
-                                .setUnapplied(reply.health().unapplied()))
+                                .setUnapplied(reply.health().unapplied())
+                                .setRelays(reply.health().relays()))
                         .build();
             case Message.Prepare prepare ->
                 out.setPrepare(PeerMessage.Prepare.newBuilder()
@@ -167,7 +169,8 @@ public final class MessageCodec {
             case READ_INDEX_REQUEST ->
                 new Message.ReadIndexRequest(
                         in.getReadIndexRequest().getRequest(),
-                        ballot(in.getReadIndexRequest().getAcknowledged()));
+                        ballot(in.getReadIndexRequest().getAcknowledged()),
+                        in.getReadIndexRequest().getRelay());
             case READ_INDEX_REPLY ->
                 new Message.ReadIndexReply(
                         in.getReadIndexReply().getRequest(),
@@ -305,7 +308,7 @@ public final class MessageCodec {
     }
 
     private static PeerMessage.Forward forward(Message.Forward forward) {
-        PeerMessage.Forward.Builder out = PeerMessage.Forward.newBuilder();
+        PeerMessage.Forward.Builder out = PeerMessage.Forward.newBuilder().setRelay(forward.relay());
         for (Command command : forward.commands()) {
             out.addCommands(ForwardedCommand.newBuilder()
                     .setSession(command.session())
@@ -317,7 +320,7 @@ public final class MessageCodec {
     }
 
     private static Message.Health health(PeerMessage.ElectionReply in) {
-        return new Message.Health(in.getOverdue(), count(in.getUnapplied(), "unapplied"));
+        return new Message.Health(in.getOverdue(), count(in.getUnapplied(), "unapplied"), in.getRelays());
     }
 
     private static Message forward(PeerMessage.Forward in) {
@@ -329,7 +332,7 @@ public final class MessageCodec {
                     count(command.getMark(), "mark"),
                     Bytes.unwrap(command.getPayload())));
         }
-        return new Message.Forward(List.copyOf(commands));
+        return new Message.Forward(List.copyOf(commands), in.getRelay());
     }
 
     private static Entry entry(byte[] encoded) {

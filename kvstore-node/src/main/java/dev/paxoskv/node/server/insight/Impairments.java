@@ -28,6 +28,11 @@ final class Impairments {
                         member,
                         "has a disk that does not respond, so it does not vote.",
                         "Check its disk and the kernel log. If the disk does not recover, replace the member.");
+            case RELAYED ->
+                alarm(
+                        member,
+                        "has no link to the leader, so another member relays its requests.",
+                        "Check the network between this member and the leader.");
             case STANDSTILL ->
                 alarm(
                         member,

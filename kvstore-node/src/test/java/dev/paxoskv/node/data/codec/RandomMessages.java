@@ -48,12 +48,12 @@ final class RandomMessages {
                         ballot(),
                         random.nextBoolean(),
                         prefix(),
-                        new Message.Health(random.nextBoolean(), prefix()));
+                        new Message.Health(random.nextBoolean(), prefix(), random.nextBoolean()));
             case 9 -> new Message.FetchChosen(slot(), count());
             case 10 -> new Message.ChosenPage(slot(), listOf(this::accepted), prefix(), prefix(), prefix());
-            case 11 -> new Message.Forward(listOf(this::command));
+            case 11 -> new Message.Forward(listOf(this::command), random.nextBoolean());
             case 12 -> new Message.ForwardRejected(random.nextLong(), listOf(this::prefix), rejection());
-            case 13 -> new Message.ReadIndexRequest(random.nextLong(), ballot());
+            case 13 -> new Message.ReadIndexRequest(random.nextLong(), ballot(), random.nextBoolean());
             case 14 -> new Message.ReadIndexReply(random.nextLong(), prefix());
             case 15 -> new Message.ReadIndexRejected(random.nextLong(), rejection());
             case 16 -> new Message.Commit(ballot(), prefix());

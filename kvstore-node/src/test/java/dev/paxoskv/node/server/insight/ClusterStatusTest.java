@@ -72,7 +72,12 @@ class ClusterStatusTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CUT_OFF, is cut off", "HUNG_DISK, has a disk that does not respond", "STANDSTILL, applies no writes"})
+    @CsvSource({
+        "CUT_OFF, is cut off",
+        "HUNG_DISK, has a disk that does not respond",
+        "STANDSTILL, applies no writes",
+        "RELAYED, has no link to the leader"
+    })
     void anImpairedMemberIsNamedWithTheCause(Impairment impairment, String problem) {
         Vitals vitals = new Vitals(() -> 0);
         assertThat(withThirdMember(vitals).alarms()).isEmpty();

@@ -119,7 +119,12 @@ class OutboundQueueTest {
                 new Message.ForwardRejected(
                         -1, Collections.nCopies(5000, Long.MAX_VALUE), Message.Rejection.OVERLOADED),
                 new Message.ElectionReply(
-                        Long.MAX_VALUE, ballot, ballot, true, Long.MAX_VALUE, new Message.Health(true, Long.MAX_VALUE)),
+                        Long.MAX_VALUE,
+                        ballot,
+                        ballot,
+                        true,
+                        Long.MAX_VALUE,
+                        new Message.Health(true, Long.MAX_VALUE, true)),
                 new Message.Nack(ballot, ballot),
                 new Message.Heartbeat(ballot, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE))) {
             int onTheWire = Frame.newBuilder()

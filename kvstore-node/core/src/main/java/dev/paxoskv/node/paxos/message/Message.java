@@ -154,10 +154,11 @@ public sealed interface Message {
      *
      * @param overdue whether it has missed three heartbeats of its leader, or leads and has missed a majority for as long
      * @param unapplied the number of slots of its chosen prefix that it has not applied
+     * @param relays whether it has just heard its leader, and passes requests on to it
      */
-    record Health(boolean overdue, long unapplied) {
+    record Health(boolean overdue, long unapplied, boolean relays) {
         /** The health of a member whose version does not report it. */
-        public static final Health UNKNOWN = new Health(false, 0);
+        public static final Health UNKNOWN = new Health(false, 0, false);
     }
 
     // catch-up
@@ -212,9 +213,15 @@ public sealed interface Message {
     /**
      * Asks the leader to propose these commands.
      *
-     * @param commands the commands, of the sender's session
+     * @param commands the commands, of the sender's session, or of the member for which it relays them
+     * @param relay whether a receiver that does not lead passes them on to its leader
      */
-    record Forward(List<Command> commands) implements Message {}
+    record Forward(List<Command> commands, boolean relay) implements Message {
+        /** Creates a message for the leader itself. */
+        public Forward(List<Command> commands) {
+            this(commands, false);
+        }
+    }
 
     /**
      * The forwarded commands were not proposed.
@@ -231,8 +238,14 @@ public sealed interface Message {
      * @param request numbers the sender's requests
      * @param acknowledged the leader's ballot, if the sender had promised no higher one after the reads arrived; otherwise
      *     {@link Ballot#ZERO}
+     * @param relay whether the receiver gets the index from its leader, as for a read of its own
      */
-    record ReadIndexRequest(long request, Ballot acknowledged) implements Message {}
+    record ReadIndexRequest(long request, Ballot acknowledged, boolean relay) implements Message {
+        /** Creates a message for the leader itself. */
+        public ReadIndexRequest(long request, Ballot acknowledged) {
+            this(request, acknowledged, false);
+        }
+    }
 
     /**
      * The response to a read index request.

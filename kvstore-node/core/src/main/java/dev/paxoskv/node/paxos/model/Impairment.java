@@ -7,5 +7,7 @@ public enum Impairment {
     /** Its disk does not respond. It may still serve from memory. */
     HUNG_DISK,
     /** It has a lasting obstacle with the cause {@link Obstacle.Cause#STANDSTILL}. */
-    STANDSTILL
+    STANDSTILL,
+    /** Its link to the leader is down, so another member relays its requests. */
+    RELAYED
 }

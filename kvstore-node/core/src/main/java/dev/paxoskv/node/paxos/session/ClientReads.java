@@ -7,10 +7,12 @@ import dev.paxoskv.node.paxos.session.SessionEffect.Failure;
 import dev.paxoskv.node.paxos.session.SessionInput.Read;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +24,17 @@ import org.jspecify.annotations.Nullable;
  * so that responses to an earlier process of this node are recognized and ignored.
  */
 final class ClientReads<R> {
+    /** More than a cluster has members. */
+    private static final int MOST_RELAYED = 1024;
+
     private final Tuning tuning;
     private final Map<Long, Remote> remotes = new HashMap<>();
     private final ArrayDeque<Waiting> arrived = new ArrayDeque<>();
     private final ArrayDeque<Confirmed> confirmed = new ArrayDeque<>();
+
+    /** The last request of each member for which this node relays, until it has asked for their index. */
+    private final Map<MemberId, Long> relayed = new TreeMap<>();
+
     private @Nullable Request underWay;
     private long nextId;
     private long applied;
@@ -43,7 +52,7 @@ final class ClientReads<R> {
 
     /** Whether nothing waits. A request for an index can outlast its reads. */
     boolean isIdle() {
-        return size == 0 && underWay == null;
+        return size == 0 && underWay == null && relayed.isEmpty();
     }
 
     void add(List<Read> reads, boolean obstructed, long now, List<SessionEffect<R>> effects) {
@@ -59,6 +68,20 @@ final class ClientReads<R> {
         }
     }
 
+    /** Another member's request waits for the next index like a read, because the current one may be from before its reads. */
+    void relay(MemberId member, long request) {
+        if (relayed.size() < MOST_RELAYED) {
+            relayed.put(member, request);
+        }
+    }
+
+    /** Makes the pending request due. */
+    void askAgain() {
+        if (underWay != null) {
+            underWay.askedOf = null;
+        }
+    }
+
     /** Returns the requests for this node's own proposer. */
     List<Long> dueHere(long now) {
         return dueAt(Ballot.ZERO, now);
@@ -68,11 +91,12 @@ final class ClientReads<R> {
     List<Long> dueAt(Ballot leader, long now) {
         Request request = underWay;
         if (request == null) {
-            if (arrived.isEmpty()) {
+            if (arrived.isEmpty() && relayed.isEmpty()) {
                 return List.of();
             }
-            request = new Request(nextId++, List.copyOf(arrived));
+            request = new Request(nextId++, List.copyOf(arrived), new TreeMap<>(relayed));
             arrived.clear();
+            relayed.clear();
             underWay = request;
         } else if (leader.equals(request.askedOf) && now < request.askAgainAt) {
             return List.of();
@@ -82,15 +106,16 @@ final class ClientReads<R> {
         return List.of(request.id);
     }
 
-    /** Processes the leader's response; ignores responses to earlier requests, and duplicates. */
-    void onIndex(long id, long index, List<SessionEffect<R>> effects) {
+    /** Processes the leader's response; ignores responses to earlier requests, and duplicates. Returns the relayed requests that it answers. */
+    Map<MemberId, Long> onIndex(long id, long index, List<SessionEffect<R>> effects) {
         Request request = underWay;
         if (request == null || request.id != id) {
-            return;
+            return Collections.emptyMap();
         }
         underWay = null;
         confirmed.addLast(new Confirmed(index, request.reads));
         release(effects);
+        return request.relayed;
     }
 
     /** Rejected; retried with the next leader. */
@@ -187,12 +212,14 @@ final class ClientReads<R> {
 
     private static final class Request {
         private final long id;
+        private final Map<MemberId, Long> relayed;
         private List<Waiting> reads;
         private @Nullable Ballot askedOf;
         private long askAgainAt;
 
-        Request(long id, List<Waiting> reads) {
+        Request(long id, List<Waiting> reads, Map<MemberId, Long> relayed) {
             this.id = id;
+            this.relayed = relayed;
             this.reads = reads;
         }
     }

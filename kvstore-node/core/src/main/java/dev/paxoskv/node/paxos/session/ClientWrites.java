@@ -113,6 +113,11 @@ final class ClientWrites<R> {
         return messages;
     }
 
+    /** Makes the next call of {@link #due} treat the leader as a new one. */
+    void resendAll() {
+        lastLeader = Ballot.ZERO;
+    }
+
     /**
      * Writes reach the log in their order unless one is lost. So a late write is retransmitted only if a later one has passed it.
      * The last write probes for a loss at the end, like the tail loss probe of TCP. Copies of all late writes would multiply the

@@ -57,6 +57,7 @@ public final class SessionNode<R> {
     private Effect.Role role = Effect.Role.FOLLOWER;
     private Ballot leader = Ballot.ZERO;
     private List<SessionEffect<R>> effects = new ArrayList<>();
+    private @Nullable MemberId relay;
     private long now;
     private boolean removed;
 
@@ -147,6 +148,7 @@ public final class SessionNode<R> {
                 reads.onApplied(slot, effects);
             }
         }
+        followRelay();
         sendWrites();
         sendReads();
         sendChanges();
@@ -167,9 +169,10 @@ public final class SessionNode<R> {
         switch (envelope.message()) {
             case Forward forward -> onForward(from, forward);
             case ForwardRejected rejected -> writes.onRejected(rejected, now);
-            case ReadIndexRequest(long request, Ballot acknowledged) ->
+            case ReadIndexRequest request when request.relay() -> reads.relay(from, request.request());
+            case ReadIndexRequest(long request, Ballot acknowledged, boolean _) ->
                 run(new Input.Read(reads.remote(from, request), from, acknowledged));
-            case ReadIndexReply reply -> reads.onIndex(reply.request(), reply.index(), effects);
+            case ReadIndexReply reply -> onIndex(reply.request(), reply.index());
             case ReadIndexRejected rejected -> reads.onRejected(rejected.request(), now);
             case AskChange(long request, long expectedEpoch, var change) ->
                 askHere(from, request, id -> new Input.ChangeMembers(id, expectedEpoch, change));
@@ -182,6 +185,10 @@ public final class SessionNode<R> {
 
     private void onForward(MemberId from, Forward forward) {
         if (forward.commands().isEmpty()) {
+            return;
+        }
+        if (forward.relay() && !leader.equals(Ballot.ZERO) && !leader.member().equals(self)) {
+            send(leader.member(), new Forward(forward.commands())); // without the flag, so it cannot circle
             return;
         }
         Effect.Rejected rejected = propose(forward.commands(), from);
@@ -197,7 +204,7 @@ public final class SessionNode<R> {
     private void tick() {
         now++;
         run(new Input.Tick());
-        writes.tick(now, !leader.equals(Ballot.ZERO) && node.isQuorumConnected(), effects);
+        writes.tick(now, !leader.equals(Ballot.ZERO) && node.reachesLeader(), effects);
         reads.tick(now, effects);
         changes.tick(now, effects);
         if (obstacle() != null) {
@@ -219,6 +226,16 @@ public final class SessionNode<R> {
         changes.tick(Long.MAX_VALUE, effects);
     }
 
+    /** What was sent on the previous way to the leader may be lost, so a new relay gets it at once. */
+    private void followRelay() {
+        MemberId current = node.relay();
+        if (current != null && !current.equals(relay)) {
+            writes.resendAll();
+            reads.askAgain();
+        }
+        relay = current;
+    }
+
     // writes
 
     /** Sends pending writes: to this node's proposer if it is the leader, else to the leader. */
@@ -226,14 +243,14 @@ public final class SessionNode<R> {
         if (leader.equals(Ballot.ZERO)) {
             return;
         }
-        for (List<Command> commands : writes.due(leader, node.isQuorumConnected(), now)) {
+        for (List<Command> commands : writes.due(leader, node.reachesLeader(), now)) {
             if (leader.member().equals(self)) {
                 Effect.Rejected rejected = propose(commands, self);
                 if (rejected != null) {
                     writes.onRejected(commands, rejected.reason(), now, effects);
                 }
             } else {
-                send(leader.member(), new Forward(commands));
+                send(relay == null ? leader.member() : relay, new Forward(commands, relay != null));
             }
         }
     }
@@ -263,7 +280,7 @@ public final class SessionNode<R> {
         } else if (!leader.member().equals(self)) {
             for (long id : reads.dueAt(leader, now)) {
                 Ballot acknowledged = node.acknowledges(leader) ? leader : Ballot.ZERO;
-                send(leader.member(), new ReadIndexRequest(id, acknowledged));
+                send(relay == null ? leader.member() : relay, new ReadIndexRequest(id, acknowledged, relay != null));
             }
         }
     }
@@ -334,10 +351,15 @@ public final class SessionNode<R> {
     private void onReadReady(long request, long index) {
         ClientReads.Remote remote = reads.takeRemote(request);
         if (remote == null) {
-            reads.onIndex(request, index, effects);
+            onIndex(request, index);
         } else {
             send(remote.member(), new ReadIndexReply(remote.request(), index));
         }
+    }
+
+    private void onIndex(long request, long index) {
+        reads.onIndex(request, index, effects)
+                .forEach((member, relayed) -> send(member, new ReadIndexReply(relayed, index)));
     }
 
     private void onReadRejected(long request, Rejection reason) {
@@ -381,7 +403,7 @@ public final class SessionNode<R> {
      */
     public @Nullable Obstacle obstacle() {
         Obstacle obstacle = node.obstacle();
-        boolean catchesUp = !writes.isOpen() && role == Effect.Role.FOLLOWER && node.isQuorumConnected();
+        boolean catchesUp = !writes.isOpen() && role == Effect.Role.FOLLOWER && node.reachesLeader();
         return obstacle == null && catchesUp ? CATCHING_UP : obstacle;
     }
 

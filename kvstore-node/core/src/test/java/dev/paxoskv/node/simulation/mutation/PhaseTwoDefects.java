@@ -188,11 +188,11 @@ final class PhaseTwoDefects {
         @Override
         List<Effect> done(Effect effect) {
             if (!(effect instanceof Effect.Send(Envelope envelope))
-                    || !(envelope.message() instanceof Message.Forward(List<Command> commands))) {
+                    || !(envelope.message() instanceof Message.Forward(List<Command> commands, boolean relay))) {
                 return List.of(effect);
             }
             List<Command> renumbered = commands.stream().map(this::renumbered).toList();
-            return List.of(new Effect.Send(with(envelope, new Message.Forward(renumbered))));
+            return List.of(new Effect.Send(with(envelope, new Message.Forward(renumbered, relay))));
         }
 
         private Command renumbered(Command command) {

@@ -239,4 +239,12 @@ public final class ReadDefects {
                     : List.of(envelope);
         }
     }
+
+    /** A relay answers with the index that it has already asked for. */
+    public static Patch relaysAnOldIndex() {
+        return new Patch(
+                "paxos/session/ClientReads.java",
+                "return request.relayed;",
+                "return relayed.isEmpty() ? request.relayed : new TreeMap<>(relayed);");
+    }
 }

@@ -134,7 +134,7 @@ final class DurabilityOracle {
             case Message.ChosenPage page -> {}
             case Message.Forward forward -> {}
             case Message.ForwardRejected rejected -> {}
-            case Message.ReadIndexRequest(long ignored, Ballot acknowledged) ->
+            case Message.ReadIndexRequest(long ignored, Ballot acknowledged, boolean _) ->
                 require(
                         acknowledged.equals(Ballot.ZERO) || !acknowledged.isBelow(disk.promised),
                         "acknowledged ballot is not below the promise",

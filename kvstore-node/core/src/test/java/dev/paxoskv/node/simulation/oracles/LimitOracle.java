@@ -45,7 +45,7 @@ final class LimitOracle {
             }
             case Message.Promise promise -> page(envelope, promise.entries());
             case Message.ChosenPage page -> page(envelope, page.entries());
-            case Message.Forward(List<Command> commands) -> {
+            case Message.Forward(List<Command> commands, boolean _) -> {
                 long bytes = commands.stream().mapToLong(Command::encodedSize).sum();
                 require(
                         commands.size() == 1 || bytes <= tuning.maxEntryBytes(),
