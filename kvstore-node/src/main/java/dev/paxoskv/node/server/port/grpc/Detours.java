@@ -45,6 +45,7 @@ public final class Detours implements ServerInterceptor {
     private final BooleanSupplier isObstructed;
     private final BooleanSupplier isStale;
     private final ReturningCalls returning = new ReturningCalls();
+    private final LoneConnections lone = new LoneConnections();
     private final Set<LimitedCall<?, ?>> streams = ConcurrentHashMap.newKeySet();
     private final Set<LimitedCall<?, ?>> stayingStreams = ConcurrentHashMap.newKeySet();
 
@@ -62,6 +63,7 @@ public final class Detours implements ServerInterceptor {
 
     private void check() {
         returning.forgetOld(System.nanoTime());
+        lone.forgetOld(System.nanoTime());
         if (isStale.getAsBoolean()) {
             streams.stream().filter(LimitedCall::isMovable).forEach(stream -> stream.reject(EtcdErrors.NOT_SERVING));
         } else if (!isObstructed.getAsBoolean()) {
@@ -108,14 +110,17 @@ public final class Detours implements ServerInterceptor {
         stream.scope().onEnd(() -> open.remove(stream));
     }
 
-    /** Lets a call stay if it has returned too often. Otherwise, counts it if it is sent back. */
+    /** Lets a call stay if it, or others of its connection, have returned too often. Otherwise, counts it if it is sent back. */
     private void decide(LimitedCall<?, ?> call, int requestHash, @Nullable Deadline deadline) {
         String method = call.getMethodDescriptor().getFullMethodName();
         ReturningCalls.Call attempt = new ReturningCalls.Call(call.connection(), method, requestHash);
         long now = System.nanoTime();
         long end = deadline == null ? ReturningCalls.NO_DEADLINE : now + deadline.timeRemaining(TimeUnit.NANOSECONDS);
         int detours = returning.arrived(attempt, end, now);
-        if (detours >= MOST_DETOURS) {
+        if (lone.contains(call.connection(), now)) {
+            call.movable(false);
+        } else if (detours >= MOST_DETOURS) {
+            lone.stayed(call.connection(), now);
             call.movable(false);
         } else {
             // counted after the pause, or an equal new call could be taken for its return

@@ -95,7 +95,10 @@ class DetoursTest {
         assertStaysAtLast(() -> call(client(GO), KVGrpc.getPutMethod(), PUT), WRITE_BACK, NO_LEADER);
         assertStaysAtLast(() -> call(client(GO), KVGrpc.getRangeMethod(), GET), BACK, NO_LEADER);
         assertStaysAtLast(() -> next(watch(client(GO, NEEDS_LEADER))), BACK, NO_LEADER);
-        assertStaysAtLast(() -> next(watch(client(GO))), BACK, SERVED);
+        assertThat(call(client(GO), KVGrpc.getPutMethod(), PUT))
+                .as("the connection has no other member")
+                .isEqualTo(NO_LEADER);
+        assertThat(next(watch(client(GO)))).isEqualTo(SERVED);
     }
 
     @Test
