@@ -69,7 +69,8 @@ final class HostilePeers {
                                 ballot(),
                                 flag(),
                                 slot(),
-                                new Message.Health(flag(), slot(), flag())),
+                                new Message.Health(
+                                        flag(), slot(), flag(), (int) (number() & Integer.MAX_VALUE), flag())),
                         () -> new Message.FetchChosen(slot(), (int) number()),
                         () -> page(slot()),
                         () -> new Message.TimeoutNow(ballot()),

@@ -153,6 +153,20 @@ final class Election {
         return relay;
     }
 
+    /** Whether this follower has bad links, while a member that it hears has much better ones and a leader. */
+    boolean hasWorseLinksThanOthers() {
+        QuorumDelay own = outbox.quorumDelay();
+        return own.isBad()
+                && !leader.member().equals(outbox.self())
+                && heard(now).stream()
+                        .map(peers::get)
+                        .filter(Objects::nonNull)
+                        .map(peer -> peer.reply.health())
+                        .anyMatch(other -> !other.overdue()
+                                && !other.badLinks()
+                                && QuorumDelay.isMuchLonger(own.millis(), other.quorumMillis()));
+    }
+
     /** Whether the other voters could be a majority with a leader: too few of them are known to be down or without one. */
     boolean othersMayServe(Configuration configuration) {
         List<MemberId> others = new ArrayList<>(configuration.voters());
@@ -231,10 +245,11 @@ final class Election {
     }
 
     void onRequest(MemberId from, ElectionRequest request, long chosenUpTo, long applied) {
+        QuorumDelay delay = outbox.quorumDelay();
         // stricter than overdue, so that two followers of a dead leader do not take each other for a way to it
         boolean relays =
                 !overdue && !leader.member().equals(outbox.self()) && now - servedAt <= 2L * tuning.heartbeatTicks();
-        Health health = new Health(overdue, Math.max(0, chosenUpTo - applied), relays);
+        Health health = new Health(overdue, Math.max(0, chosenUpTo - applied), relays, delay.millis(), delay.isBad());
         outbox.send(from, new ElectionReply(request.round(), highestSeen, leader, quorumConnected, chosenUpTo, health));
         // at most once in a tick: two members can take each other for the leader
         if (from.equals(leader.member()) && isCalm() && askedAt.lastEntry().getValue() < now) {
@@ -268,6 +283,7 @@ final class Election {
         peers.put(from, answered(before, reply, asked));
         ended.remove(from);
         outbox.roundTrips().answered(from, asked, now);
+        outbox.quorumDelay().answered(from, asked, now);
         follow(reply.leader());
         // a response with a lower ballot is from before the leader's election, or from a restarted member: ignore it
         if (from.equals(leader.member()) && !reply.leader().isBelow(leader)) {
@@ -302,6 +318,7 @@ final class Election {
         peers.keySet().retainAll(activeMembers);
         ended.retainAll(activeMembers);
         outbox.roundTrips().retain(activeMembers);
+        outbox.quorumDelay().retain(activeMembers);
         if (configuration.epoch() != epoch) {
             epoch = configuration.epoch();
             inForceSince = now;
@@ -315,6 +332,7 @@ final class Election {
             overdueSince = now;
         }
         relay = overdue && !leader.member().equals(outbox.self()) ? findRelay() : null;
+        outbox.quorumDelay().tick(configuration, outbox.self(), quorumConnected || relay != null, now);
         if (wasQuorumConnected && !quorumConnected) {
             disconnectedSince = now;
         }
@@ -438,6 +456,7 @@ final class Election {
         for (MemberId member : members) {
             if (!member.equals(outbox.self())) {
                 outbox.send(member, new ElectionRequest(round));
+                outbox.quorumDelay().asked(member, now);
             }
         }
     }

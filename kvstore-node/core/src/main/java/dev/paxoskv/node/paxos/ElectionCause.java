@@ -35,6 +35,8 @@ public record ElectionCause(Ballot ballot, MemberId former, Reason reason, long 
         OWN_QUORUM_LOST,
         /** This node gave up its ballot because its disk was slow or hung. */
         OWN_DISK,
+        /** This node gave up its ballot because another voter reached a majority much faster. */
+        OWN_LINKS,
         /** A member had promised a ballot above the one of this node. */
         PREEMPTED,
         /** Phase 1 of this node did not complete in time. */

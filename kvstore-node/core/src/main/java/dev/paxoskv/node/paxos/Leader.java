@@ -1,6 +1,7 @@
 package dev.paxoskv.node.paxos;
 
 import dev.paxoskv.node.paxos.message.Message.Commit;
+import dev.paxoskv.node.paxos.message.Message.Health;
 import dev.paxoskv.node.paxos.message.Message.Heartbeat;
 import dev.paxoskv.node.paxos.message.Message.HeartbeatAck;
 import dev.paxoskv.node.paxos.model.AcceptedEntry;
@@ -34,7 +35,7 @@ final class Leader {
     private final Replicator replicator;
     private final ProgressTracker progress;
     private final Administration administration;
-    private final SlowDiskDetector slowDisk;
+    private final SlowLeaderDetector slowness;
     private long nextSlot;
 
     /** The first slot of this ballot: once it is chosen, everything chosen before the ballot is known. */
@@ -75,7 +76,7 @@ final class Leader {
                 tuning, outbox, dispatch, acceptor, learner, configurations, commands, phaseOne.ballot());
         this.progress = new ProgressTracker(tuning, outbox, learner, configurations);
         this.administration = new Administration(tuning, outbox, learner, configurations, progress, phaseOne, now);
-        this.slowDisk = new SlowDiskDetector(outbox.disk(), progress);
+        this.slowness = new SlowLeaderDetector(progress);
         this.nextSlot = learner.chosenUpTo() + 1;
     }
 
@@ -222,7 +223,8 @@ final class Leader {
                 && commands.isEmpty()
                 && dispatch.isEmpty()
                 && administration.isFree()
-                && !slowDisk.isSlow()
+                && !slowness.isSlow()
+                && outbox.quorumDelay().isCalm(tuning)
                 && !lacksPromises();
     }
 
@@ -305,6 +307,10 @@ final class Leader {
         administration.tellSuccessor(now);
     }
 
+    void onHealth(MemberId from, Health health) {
+        progress.onHealth(from, health);
+    }
+
     void onElectionRequest(MemberId from, long now) {
         progress.onElectionRequest(from, now);
     }
@@ -320,13 +326,15 @@ final class Leader {
         return administration.isTransferring();
     }
 
-    /** Transfers the leadership if this node's disk has been much slower than another voter's for a long time. */
-    void leaveSlowDisk(long now) {
-        MemberId faster = slowDisk.successor(governing().voters(), now);
-        if (faster != null && knowsEarlierSlots()) {
-            administration.transfer(Administration.NO_REQUEST, faster, now);
-            continueTransfer(now);
-        }
+    /** Returns the voter that has been much faster than this leader for long enough; null if there is none. */
+    SlowLeaderDetector.@Nullable Successor fasterVoter(boolean linksCount, long now) {
+        SlowLeaderDetector.Successor faster = slowness.successor(governing().voters(), linksCount, now);
+        return knowsEarlierSlots() ? faster : null;
+    }
+
+    void leaveSlowDisk(MemberId faster, long now) {
+        administration.transfer(Administration.NO_REQUEST, faster, now);
+        continueTransfer(now);
     }
 
     /** Whether {@link #leaveSlowDisk} started the current transfer. */

@@ -22,6 +22,7 @@ final class ObstacleDetector {
     private long stillTicks;
     private long obstructedTicks;
     private long relayedTicks;
+    private long badLinkTicks;
     private @Nullable Obstacle obstacle;
 
     ObstacleDetector(Tuning tuning, Election election, DiskLatency disk) {
@@ -47,6 +48,9 @@ final class ObstacleDetector {
         if (lasting == Cause.STANDSTILL) {
             return Impairment.STANDSTILL;
         }
+        if (badLinkTicks >= LASTING_TICKS) {
+            return Impairment.BAD_LINKS;
+        }
         return relayedTicks >= LASTING_TICKS ? Impairment.RELAYED : null;
     }
 
@@ -69,7 +73,9 @@ final class ObstacleDetector {
         stillTicks = appliedElsewhere > applied ? stillTicks + 1 : 0;
         relayedTicks = election.relay() == null ? 0 : relayedTicks + 1;
         Cause cause = cause(configuration);
-        obstructedTicks = cause == null ? 0 : obstructedTicks + 1;
+        badLinkTicks = election.hasWorseLinksThanOthers() ? badLinkTicks + 1 : 0;
+        // bad links delay the state, but do not stop it
+        obstructedTicks = cause == null || cause == Cause.BAD_LINKS ? 0 : obstructedTicks + 1;
         // the election allows for slow links and for peers that stall, and so do the streams
         boolean isCertain = cause != Cause.CUT_OFF || !election.isQuorumConnected();
         obstacle = cause == null ? null : new Obstacle(cause, isCertain && obstructedTicks >= LASTING_TICKS);
@@ -80,7 +86,7 @@ final class ObstacleDetector {
             return election.othersMayServe(configuration) ? Cause.CUT_OFF : null;
         }
         if (stillTicks <= tuning.overdueTicks()) {
-            return null;
+            return election.hasWorseLinksThanOthers() ? Cause.BAD_LINKS : null;
         }
         return disk.pendingTicks() > tuning.overdueTicks() ? Cause.HUNG_DISK : Cause.STANDSTILL;
     }

@@ -17,6 +17,7 @@ final class Outbox {
     private final ArrayDeque<Prefix> onItsWay = new ArrayDeque<>();
     private final DiskLatency disk = new DiskLatency();
     private final RoundTrips roundTrips = new RoundTrips();
+    private final QuorumDelay quorumDelay = new QuorumDelay();
     private List<Effect> effects = new ArrayList<>();
     private boolean halted;
     private long issued;
@@ -54,6 +55,10 @@ final class Outbox {
     /** How long the peers take to respond. */
     RoundTrips roundTrips() {
         return roundTrips;
+    }
+
+    QuorumDelay quorumDelay() {
+        return quorumDelay;
     }
 
     Envelope envelope(MemberId to, Message message) {

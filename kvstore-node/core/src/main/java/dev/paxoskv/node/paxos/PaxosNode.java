@@ -236,6 +236,7 @@ public final class PaxosNode {
             case ElectionReply reply -> {
                 learner.noteElsewhere(from, reply.chosenUpTo());
                 obstacles.onAppliedElsewhere(reply.chosenUpTo() - reply.health().unapplied());
+                proposer.onHealth(from, reply.health());
                 election.onReply(from, reply);
                 stepDownIfPreempted();
             }
@@ -575,13 +576,13 @@ public final class PaxosNode {
      * @param heard whether it responded within an election timeout
      * @param caughtUp whether it is reachable, has loaded its state, and is within one window of the leader
      * @param version the newest protocol version that both support; 0 if unknown
-     * @param goodDisk false if its disk is much slower than the leader's
+     * @param fast false if its disk or its links make it much slower than the leader
      */
     public record Progress(
-            long chosenUpTo, long durableUpTo, boolean heard, boolean caughtUp, int version, boolean goodDisk) {
+            long chosenUpTo, long durableUpTo, boolean heard, boolean caughtUp, int version, boolean fast) {
         /** Whether it would serve clients as well as the leader does. */
         public boolean keepsUp() {
-            return caughtUp && goodDisk;
+            return caughtUp && fast;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.paxos;
 
+import dev.paxoskv.node.paxos.message.Message.Health;
 import dev.paxoskv.node.paxos.message.Message.HeartbeatAck;
 import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Configurations;
@@ -27,6 +28,7 @@ final class ProgressTracker {
     private final Learner learner;
     private final Configurations configurations;
     private final Map<MemberId, Heard> heard = new TreeMap<>();
+    private final Map<MemberId, Health> health = new TreeMap<>();
     private final Set<MemberId> ended = new TreeSet<>();
     private final Map<MemberId, Long> returnedAt = new TreeMap<>();
     private final NavigableMap<Long, Long> chosenAtRound = new TreeMap<>();
@@ -207,18 +209,30 @@ final class ProgressTracker {
         return last != null && last.loading ? -1 : chosenUpTo(member);
     }
 
-    /** The usual duration of a write on another member's disk, in microseconds; 0 if unknown. */
-    long writeMicros(MemberId member) {
-        Heard last = heard.get(member);
-        return last == null ? 0 : last.writeMicros;
+    void onHealth(MemberId from, Health reported) {
+        health.put(from, reported);
     }
 
-    /** The voter with the fastest disk that has caught up, except this node; null if no disk's speed is known. */
+    LeaderSpeed ownSpeed() {
+        QuorumDelay delay = outbox.quorumDelay();
+        return new LeaderSpeed(outbox.disk().usualMicros(), delay.millis(), delay.isBad());
+    }
+
+    /** What another member has last reported. */
+    LeaderSpeed speed(MemberId member) {
+        Heard last = heard.get(member);
+        Health links = health.getOrDefault(member, Health.UNKNOWN);
+        return new LeaderSpeed(last == null ? 0 : last.writeMicros, links.quorumMillis(), links.badLinks());
+    }
+
+    /** The fastest voter that has caught up, except this node; null if no disk's speed is known. */
     @Nullable MemberId fastest(Collection<MemberId> voters, long now) {
         MemberId fastest = null;
         for (MemberId voter : voters) {
-            boolean known = !isSelf(voter) && writeMicros(voter) > 0 && isCaughtUp(voter, now);
-            if (known && (fastest == null || writeMicros(voter) < writeMicros(fastest))) {
+            boolean known = !isSelf(voter) && speed(voter).writeMicros() > 0 && isCaughtUp(voter, now);
+            if (known
+                    && (fastest == null
+                            || speed(voter).micros() < speed(fastest).micros())) {
                 fastest = voter;
             }
         }
@@ -238,8 +252,7 @@ final class ProgressTracker {
                             isHeard(member, now),
                             isCaughtUp(member, now),
                             version(member),
-                            SlowDiskDetector.isGood(
-                                    writeMicros(member), outbox.disk().usualMicros())));
+                            !speed(member).isSlowerThan(ownSpeed(), LeaderSpeed.GOOD_FACTOR)));
         }
         return progress;
     }

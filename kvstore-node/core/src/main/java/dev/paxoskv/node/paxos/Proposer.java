@@ -2,6 +2,7 @@ package dev.paxoskv.node.paxos;
 
 import dev.paxoskv.node.paxos.ElectionCause.Reason;
 import dev.paxoskv.node.paxos.message.Message.Commit;
+import dev.paxoskv.node.paxos.message.Message.Health;
 import dev.paxoskv.node.paxos.message.Message.HeartbeatAck;
 import dev.paxoskv.node.paxos.message.Message.Promise;
 import dev.paxoskv.node.paxos.message.Message.Rejection;
@@ -23,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * then Phase 2 for each slot as a {@link Leader}. Messages for other ballots are ignored.
  */
 final class Proposer {
+    /**
+     * After a transfer for bad links, a member makes no other one for 10 minutes with ticks of 20 ms. If the load of a leader
+     * causes the delay, the leadership would otherwise circle.
+     */
+    private static final int LINK_HOLD_TICKS = 30_000;
+
     private final Tuning tuning;
     private final Outbox outbox;
     private final Acceptor acceptor;
@@ -41,6 +48,8 @@ final class Proposer {
 
     /** Why this node gave up its last ballot; null if it did not. */
     private @Nullable Reason left;
+
+    private int linkHoldTicks;
 
     Proposer(Tuning tuning, Outbox outbox, Acceptor acceptor, Learner learner, Configurations configurations) {
         this.tuning = tuning;
@@ -252,6 +261,7 @@ final class Proposer {
     }
 
     void tick(long now) {
+        linkHoldTicks = Math.max(0, linkHoldTicks - 1);
         if (candidate == null) {
             return;
         }
@@ -260,18 +270,32 @@ final class Proposer {
         }
         if (leader != null) {
             leader.tick(now);
-            leaveForDisk(leader, now);
+            leaveForDiskOrLinks(leader, now);
         }
     }
 
-    private void leaveForDisk(Leader current, long now) {
+    private void leaveForDiskOrLinks(Leader current, long now) {
         if (!current.isDiskHanging()) {
-            current.leaveSlowDisk(now);
+            leaveIfSlow(current, now);
             return;
         }
         MemberId successor = current.successor(now);
         if (successor != null) {
             leaveTo(successor, Reason.OWN_DISK);
+        }
+    }
+
+    /** An orderly transfer stops all writes for several round trips, which on bad links take seconds. Phase 1 elsewhere does not. */
+    private void leaveIfSlow(Leader current, long now) {
+        SlowLeaderDetector.Successor faster = current.fasterVoter(linkHoldTicks == 0, now);
+        if (faster == null || current.isTransferring()) {
+            return;
+        }
+        if (faster.hasBetterLinks()) {
+            linkHoldTicks = LINK_HOLD_TICKS;
+            leaveTo(faster.member(), Reason.OWN_LINKS);
+        } else {
+            current.leaveSlowDisk(faster.member(), now);
         }
     }
 
@@ -300,6 +324,12 @@ final class Proposer {
             Administration.reject(outbox, request);
         } else {
             leader.transfer(request, wanted, now);
+        }
+    }
+
+    void onHealth(MemberId from, Health health) {
+        if (leader != null) {
+            leader.onHealth(from, health);
         }
     }
 

@@ -7,10 +7,12 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.Impairment;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.Obstacle;
+import dev.paxoskv.node.simulation.Network;
 import dev.paxoskv.node.simulation.ScriptedCluster;
 import dev.paxoskv.node.simulation.faults.Tamper;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -31,6 +33,7 @@ import java.util.function.Predicate;
  * disk A slow | fast          writes take one or two ticks, or a small part of a tick
  * cut A-B | A>B               cuts a link or one direction of it; connect restores all links, and heal also ends all holds
  * refuse A>B                  A learns that the host of B refuses connections
+ * links A lossy | far | fast  the links of a node retransmit packets, have a long steady delay, or neither
  * loss 80                     drops this percentage of messages
  * hold A>B Kind ...           holds messages of these kinds, or all; {@code Accept@12} only those for slot 12;
  *                             deliver releases held messages, drop discards them, repeat delivers copies of them
@@ -138,6 +141,8 @@ final class Scenario {
                 cluster.connectAll();
                 cluster.holdNothing();
             }
+            case "links" ->
+                each(words[1], node -> cluster.links(node, Network.Links.valueOf(words[2].toUpperCase(Locale.ROOT))));
             case "loss" -> cluster.loss(integer(words[1]));
             case "hold" -> cluster.hold(messages(words));
             case "deliver" -> requireAny(cluster.deliver(messages(words)));

@@ -16,13 +16,25 @@ public final class Network {
 
     private final World world;
     private final int[][] cuts = new int[Members.MAX_NODES][Members.MAX_NODES];
+    private final Links[] links = new Links[Members.MAX_NODES];
+    private final long[][] lastArrivals = new long[Members.MAX_NODES][Members.MAX_NODES];
     private final int[] forcedVersions = new int[Members.MAX_NODES];
     private final List<Predicate<Envelope>> holdRules = new ArrayList<>();
     private final List<Envelope> heldMessages = new ArrayList<>();
     private final List<Envelope> past = new ArrayList<>();
 
+    /** The links of a node. Unless they are fast, they keep the order of messages, as TCP does. */
+    public enum Links {
+        FAST,
+        /** Each message takes five ticks. */
+        FAR,
+        /** A fifth of the messages are retransmitted after ten ticks, and of those a fifth again after twice as long. */
+        LOSSY
+    }
+
     Network(World world) {
         this.world = world;
+        Arrays.fill(links, Links.FAST);
     }
 
     /** Cuts a link in this direction, until {@link #connect} was called as often as this method. */
@@ -38,6 +50,10 @@ public final class Network {
         for (int[] row : cuts) {
             Arrays.fill(row, 0);
         }
+    }
+
+    void links(int node, Links kind) {
+        links[node] = kind;
     }
 
     boolean isCut(int from, int to) {
@@ -120,7 +136,23 @@ public final class Network {
     }
 
     private void transmit(Envelope envelope) {
-        world.after(world.conditions().networkDelay(), () -> deliver(envelope));
+        int from = world.cast().index(envelope.from());
+        int to = world.cast().index(envelope.to());
+        long delay = world.conditions().networkDelay();
+        if (from >= 0 && to >= 0 && (links[from] != Links.FAST || links[to] != Links.FAST)) {
+            long arrival =
+                    world.now() + delay + World.TICK * extraTicks(links[from] == Links.FAST ? links[to] : links[from]);
+            lastArrivals[from][to] = Math.max(lastArrivals[from][to], arrival);
+            delay = lastArrivals[from][to] - world.now();
+        }
+        world.after(delay, () -> deliver(envelope));
+    }
+
+    private long extraTicks(Links kind) {
+        if (kind == Links.FAR) {
+            return 5;
+        }
+        return world.conditions().pick(5) > 0 ? 0 : world.conditions().pick(5) > 0 ? 10 : 30;
     }
 
     private void deliver(Envelope envelope) {

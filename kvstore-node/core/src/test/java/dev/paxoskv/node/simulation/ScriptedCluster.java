@@ -145,6 +145,11 @@ public final class ScriptedCluster {
                         new Input.ConnectionRefused(world.cast().id(to))));
     }
 
+    /** Sets the quality of all links of a node. */
+    public void links(int node, Network.Links kind) {
+        world.network().links(node, kind);
+    }
+
     /** Restores all links. */
     public void connectAll() {
         world.network().connectAll();

@@ -86,7 +86,9 @@ public final class MessageCodec {
                                 .setChosenUpTo(reply.chosenUpTo())
                                 .setOverdue(reply.health().overdue())
                                 .setUnapplied(reply.health().unapplied())
-                                .setRelays(reply.health().relays()))
+                                .setRelays(reply.health().relays())
+                                .setQuorumMillis(reply.health().quorumMillis())
+                                .setBadLinks(reply.health().badLinks()))
                         .build();
             case Message.Prepare prepare ->
                 out.setPrepare(PeerMessage.Prepare.newBuilder()
@@ -320,7 +322,12 @@ public final class MessageCodec {
     }
 
     private static Message.Health health(PeerMessage.ElectionReply in) {
-        return new Message.Health(in.getOverdue(), count(in.getUnapplied(), "unapplied"), in.getRelays());
+        return new Message.Health(
+                in.getOverdue(),
+                count(in.getUnapplied(), "unapplied"),
+                in.getRelays(),
+                (int) count(in.getQuorumMillis(), "quorum_millis"),
+                in.getBadLinks());
     }
 
     private static Message forward(PeerMessage.Forward in) {

@@ -33,6 +33,11 @@ final class Impairments {
                         member,
                         "has no link to the leader, so another member relays its requests.",
                         "Check the network between this member and the leader.");
+            case BAD_LINKS ->
+                alarm(
+                        member,
+                        "has links that lose or delay packets.",
+                        "Check the network of this member, and its CPU.");
             case STANDSTILL ->
                 alarm(
                         member,

@@ -66,6 +66,7 @@ final class Announcer {
             case OWN_PAUSE -> "this node did not run for " + time;
             case OWN_QUORUM_LOST -> "this node had no quorum for " + time;
             case OWN_DISK -> "the disk of this node was too slow";
+            case OWN_LINKS -> "the links of this node were too slow";
             case PREEMPTED -> "a member had promised a higher ballot";
             case PHASE_ONE_TIMEOUT -> "the previous ballot timed out";
         };

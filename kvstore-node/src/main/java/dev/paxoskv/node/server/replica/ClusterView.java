@@ -42,7 +42,7 @@ public record ClusterView(
      * @param durableIndex the part of it that its disk has
      * @param heard whether it responded recently
      * @param version the newest protocol version that it and the leader support; 0 if unknown
-     * @param keepsUp whether it has caught up, and its disk is not much slower than the leader's
+     * @param keepsUp whether it has caught up, and its disk and its links do not make it much slower than the leader
      */
     public record Progress(long commitIndex, long durableIndex, boolean heard, int version, boolean keepsUp) {}
 }

@@ -48,7 +48,12 @@ final class RandomMessages {
                         ballot(),
                         random.nextBoolean(),
                         prefix(),
-                        new Message.Health(random.nextBoolean(), prefix(), random.nextBoolean()));
+                        new Message.Health(
+                                random.nextBoolean(),
+                                prefix(),
+                                random.nextBoolean(),
+                                random.nextInt(1000),
+                                random.nextBoolean()));
             case 9 -> new Message.FetchChosen(slot(), count());
             case 10 -> new Message.ChosenPage(slot(), listOf(this::accepted), prefix(), prefix(), prefix());
             case 11 -> new Message.Forward(listOf(this::command), random.nextBoolean());

@@ -76,7 +76,8 @@ class ClusterStatusTest {
         "CUT_OFF, is cut off",
         "HUNG_DISK, has a disk that does not respond",
         "STANDSTILL, applies no writes",
-        "RELAYED, has no link to the leader"
+        "RELAYED, has no link to the leader",
+        "BAD_LINKS, has links that lose"
     })
     void anImpairedMemberIsNamedWithTheCause(Impairment impairment, String problem) {
         Vitals vitals = new Vitals(() -> 0);

@@ -33,6 +33,7 @@ class AnnouncerTest {
             OWN_PAUSE         | this node did not run for 960 ms
             OWN_QUORUM_LOST   | this node had no quorum for 960 ms
             OWN_DISK          | the disk of this node was too slow
+            OWN_LINKS         | the links of this node were too slow
             PREEMPTED         | a member had promised a higher ballot
             PHASE_ONE_TIMEOUT | the previous ballot timed out
             """)

@@ -124,7 +124,7 @@ class OutboundQueueTest {
                         ballot,
                         true,
                         Long.MAX_VALUE,
-                        new Message.Health(true, Long.MAX_VALUE, true)),
+                        new Message.Health(true, Long.MAX_VALUE, true, Integer.MAX_VALUE, true)),
                 new Message.Nack(ballot, ballot),
                 new Message.Heartbeat(ballot, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE))) {
             int onTheWire = Frame.newBuilder()

@@ -155,10 +155,12 @@ public sealed interface Message {
      * @param overdue whether it has missed three heartbeats of its leader, or leads and has missed a majority for as long
      * @param unapplied the number of slots of its chosen prefix that it has not applied
      * @param relays whether it has just heard its leader, and passes requests on to it
+     * @param quorumMillis how long it waits for a majority; 0 if unknown
+     * @param badLinks whether that is far above its best recent value
      */
-    record Health(boolean overdue, long unapplied, boolean relays) {
+    record Health(boolean overdue, long unapplied, boolean relays, int quorumMillis, boolean badLinks) {
         /** The health of a member whose version does not report it. */
-        public static final Health UNKNOWN = new Health(false, 0, false);
+        public static final Health UNKNOWN = new Health(false, 0, false, 0, false);
     }
 
     // catch-up

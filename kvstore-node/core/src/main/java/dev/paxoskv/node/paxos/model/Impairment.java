@@ -9,5 +9,7 @@ public enum Impairment {
     /** It has a lasting obstacle with the cause {@link Obstacle.Cause#STANDSTILL}. */
     STANDSTILL,
     /** Its link to the leader is down, so another member relays its requests. */
-    RELAYED
+    RELAYED,
+    /** It has had an obstacle with the cause {@link Obstacle.Cause#BAD_LINKS} for some time. */
+    BAD_LINKS
 }

@@ -20,6 +20,8 @@ public record Obstacle(Cause cause, boolean lasting) {
         HUNG_DISK,
         /** Its state stands still behind that of another member for another reason. */
         STANDSTILL,
+        /** It follows a leader, but takes much longer to reach a majority than it did, and than another member does. */
+        BAD_LINKS,
         /** It is shutting down. */
         STOPPING
     }
