@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,8 +107,8 @@ public record PagedRevert(Comparison plan, Pass pass, boolean includeLeased, Gat
             return null;
         }
         for (Map.Entry<byte[], Trail> each : marked.trails().entrySet()) {
-            all.addAll(steps(Stream.ofNullable(each.getValue().difference(each.getKey(), plan, history))
-                    .toList()));
+            Difference difference = each.getValue().difference(each.getKey(), plan, history);
+            all.addAll(steps(difference == null ? List.of() : List.of(difference)));
             if (!Gathered.NOTHING.sizeWith(all).isOneTransaction()) {
                 return null;
             }
