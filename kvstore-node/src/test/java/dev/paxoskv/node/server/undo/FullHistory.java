@@ -43,7 +43,7 @@ final class FullHistory {
     }
 
     private @Nullable String valueAt(String key, long at) {
-        List<Write> all = byKey.get(key);
+        List<Write> all = byKey.getOrDefault(key, List.of());
         Write last = all.stream().filter(each -> each.revision <= at).reduce(null, (_, later) -> later);
         boolean isErased =
                 all.stream().anyMatch(each -> each.revision > at && each.revision <= erased.getOrDefault(key, 0L));

@@ -23,6 +23,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /** A member with the real store and undo history, on disks that lose what was not synced. It applies the log when it is told to. */
+@SuppressWarnings("NullAway.Init") // start() sets the parts
 final class SimulatedMember {
     private static final BlockSizes SMALL = new BlockSizes(256, 8, 4);
 
@@ -35,6 +36,7 @@ final class SimulatedMember {
     boolean isOld;
 
     boolean isUp;
+    private boolean keepsHistory;
     UndoHistory undo;
     StateMachine machine;
     private KeptChanges kept;
@@ -61,7 +63,10 @@ final class SimulatedMember {
                 () -> cluster.millis,
                 cluster::nanoTime,
                 cluster.random::nextLong);
-        undo = isOld ? null : new UndoHistory(disk, new ClusterId(7), options, around, Runnable::run);
+        if (!isOld) {
+            undo = new UndoHistory(disk, new ClusterId(7), options, around, Runnable::run);
+        }
+        keepsHistory = !isOld;
     }
 
     private void load() {
@@ -121,7 +126,7 @@ final class SimulatedMember {
     }
 
     boolean step() {
-        return undo != null && undo.step();
+        return keepsHistory && undo.step();
     }
 
     History history() {

@@ -34,8 +34,8 @@ class UndoSimulationTest {
     private static final List<@Nullable String> USERS = Arrays.asList("ann", "bob", "script", "script", null);
     private static final List<String> PREFIXES = List.of("", "a/", "a/1", "b/");
 
-    private SimulatedCluster cluster;
-    private Random random;
+    private SimulatedCluster cluster = new SimulatedCluster(0, 0);
+    private Random random = cluster.random;
     private int answersFromSegments;
 
     /** The one member that may lose changes in this phase. */
@@ -69,7 +69,7 @@ class UndoSimulationTest {
         assertThat(answersFromSegments).isPositive();
     }
 
-    private <T> T pick(List<T> some) {
+    private <T extends @Nullable Object> T pick(List<T> some) {
         return some.get(random.nextInt(some.size()));
     }
 
@@ -147,8 +147,9 @@ class UndoSimulationTest {
         } else if (choice < 93) {
             SimulatedMember source = pick(cluster.members);
             // one member applies every entry, as the log is truncated only long after a member has recorded it
-boolean isKeeper = member.equals(cluster.members.get(cluster.members.getFirst().equals(victim) ? 1 : 0));
-if (!isKeeper && source.isUp && source.machine.appliedSlot() > member.machine.appliedSlot()) {
+            boolean isKeeper =
+                    member.equals(cluster.members.get(cluster.members.getFirst().equals(victim) ? 1 : 0));
+            if (!isKeeper && source.isUp && source.machine.appliedSlot() > member.machine.appliedSlot()) {
                 member.install(source);
             }
         } else if (!member.isOld) {
