@@ -38,7 +38,13 @@ public record DiffPage(
             Bytes key,
             @Nullable State before,
             @Nullable State after,
-            @Nullable RevisionInfo lastChange) {}
+            @Nullable RevisionInfo lastChange) {
+
+        /** Creates an item whose last change is unknown. */
+        public Item(String change, @Nullable String action, Bytes key, @Nullable State before, @Nullable State after) {
+            this(change, action, key, before, after, null);
+        }
+    }
 
     /** A key at one of the two revisions, with the fields of an {@link Entry}. */
     public record State(

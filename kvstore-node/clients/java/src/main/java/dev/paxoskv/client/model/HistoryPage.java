@@ -18,6 +18,11 @@ public record HistoryPage(
         long oldestRevision,
         List<Version> items,
         @Nullable String cursor) {
+    /** Creates a page of a history that begins at the compacted revision. */
+    public HistoryPage(long revision, long compactRevision, List<Version> items, @Nullable String cursor) {
+        this(revision, compactRevision, Math.max(1, compactRevision), items, cursor);
+    }
+
     /**
      * A write of the key, with the fields of an {@link Entry}. A deletion has only its {@code modRevision}, its
      * time and its author.
@@ -38,6 +43,20 @@ public record HistoryPage(
             @Nullable String user,
             boolean leaseExpired,
             boolean erased) {
+
+        /** Creates a version that is not erased. */
+        public Version(
+                Bytes value,
+                long createRevision,
+                long modRevision,
+                long version,
+                @Nullable String lease,
+                boolean deleted,
+                @Nullable Instant time,
+                @Nullable String user,
+                boolean leaseExpired) {
+            this(value, createRevision, modRevision, version, lease, deleted, time, user, leaseExpired, false);
+        }
 
         /** Creates a version whose author is unknown. */
         public Version(
