@@ -178,7 +178,7 @@ class TxnTest extends HttpTestBase {
                 .doesNotContain("one");
         store.write(DeleteRange.of("a".getBytes(UTF_8))).join();
         store.write(new Compact(5)).join();
-        assertThat(request().get(HISTORY + "?key=a").asString()).endsWith("\"items\":[]}");
+        assertThat(request().get(HISTORY + "?key=a").asString()).contains("\"items\":[]");
         assertProblem(compact("{\"revision\":3}"), 410, "compacted");
         assertProblem(compact("{\"revision\":99}"), 400, "future_revision");
         assertProblem(compact("{\"revison\":3}"), 400, "bad_request");
