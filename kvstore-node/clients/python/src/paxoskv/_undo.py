@@ -29,7 +29,7 @@ class Difference:
     before: Entry | None
     after: Entry | None
     last_change: RevisionInfo | None = field(default=None, compare=False)
-    """The last write or deletion of the key up to the newer point; None from a member of version 0.5.0."""
+    """The last write or deletion of the key up to the newer point; None if the member is too old to say."""
 
     @property
     def key(self) -> str:
