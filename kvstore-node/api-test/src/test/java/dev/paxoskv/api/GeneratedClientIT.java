@@ -76,7 +76,7 @@ class GeneratedClientIT {
         Entry entry = keys.getKey("app/color", null, null, null, null, null);
         assertThat(entry.getValue()).isEqualTo("blue");
         assertThat(entry.getVersion()).isEqualTo("2");
-        History history = keys.getHistory("app/color", null, null, null, null);
+        History history = keys.getHistory("app/color", null, null, null, null, null);
         assertThat(history.getItems()).hasSize(2);
         assertThat(ranges.listKeys("app/", null, null, null, null, null, null, null, null, null, null)
                         .getItems())
