@@ -42,8 +42,7 @@ class RealNodesArchiveIT {
             ArchiverPods archiver =
                     new ArchiverPods(world, pod -> world.nodes.startArchiver(pod, Map.of("backups", claim)));
             world.apply(
-                    ONE
-                            + "config: {undo.retention: '0'}\n" // so that only the archive has the old values
+                    ONE.replace("config: {", "config: {undo.retention: '0', ") // only the archive has the old values
                             + "archive: {destination: {claimName: archive, directory: all, encryptionSecret: backup-keys}, retention: 2d}\n");
             world.until("a member", () -> world.isStable(1) && world.nodes.endpoint() != null);
             archiver.until("an archive", () -> world.isStable(1) && world.has("Archived", "True", "UpToDate"));
