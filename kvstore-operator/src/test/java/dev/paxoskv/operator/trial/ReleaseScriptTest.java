@@ -394,14 +394,15 @@ class ReleaseScriptTest {
         assertThat(run.callsWith("-Dsbom"))
                 .singleElement()
                 .asString()
-                .contains("-Dimage.repository=" + repository + " ");
+                .contains("-Dimage.repository=" + repository + " ")
+                .contains("-Dmanual.address=" + source + "/blob/v" + VERSION + "/src-docs ");
         assertThat(run.callsWith(JIB)).hasSize(2).allMatch(call -> call.contains("-Dsource.url=" + source + " "));
         String pages = source + "/blob/v" + VERSION + "/src-docs/";
         assertThat(String.join("\n", output("sh", "-c", "tar -xzOf *-cluster-*.tgz")))
                 .contains("home: " + source + "\n", "url: " + source + "\n", "runbook_url: " + pages)
                 .contains("icon: " + source + "/raw/v" + VERSION + "/helm/icon.svg");
         assertThat(String.join("\n", output("tar", "-xzOf", "paxoskv-" + VERSION + ".tar.gz")))
-                .contains("imageRepository: " + repository + "\n", "Documentation=" + pages);
+                .contains("imageRepository: " + repository + "\n", "runbook_url: " + pages);
         assertThat(String.join("\n", output("sh", "-c", "cat *.whl"))).contains(pages);
     }
 
