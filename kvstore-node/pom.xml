@@ -17,6 +17,8 @@
   <properties>
     <!-- What `quarkus:dev` runs: a single node. -->
     <quarkus.args>node</quarkus.args>
+    <!-- Where the runbooks of the alerts are. A release names its own manual; for sed, "&" keeps the links. -->
+    <manual.address>&amp;</manual.address>
     <console.libraries>${project.build.directory}/console-libraries/META-INF/resources/_static</console.libraries>
   </properties>
 
@@ -161,7 +163,7 @@
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
     </dependency>
-    <!-- Certificates of local clusters, and the public key for a private one. -->
+    <!-- Certificates of clusters, and the public key for a private one. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
@@ -323,6 +325,10 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
+        <directory>../deploy/systemd</directory>
+        <targetPath>setup</targetPath>
+      </resource>
+      <resource>
         <directory>${console.libraries}/lit/${lit.version}</directory>
         <targetPath>console/lib/lit</targetPath>
       </resource>
@@ -381,6 +387,26 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <!-- The alerts for `paxoskv setup`. Without Kubernetes, Prometheus reads only the spec of a PrometheusRule. -->
+          <execution>
+            <id>alerts</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <executable>sed</executable>
+              <arguments>
+                <argument>-e</argument>
+                <argument>1,/^spec:$/d; s/^ \{2\}//; s|https://.*/main/src-docs|${manual.address}|</argument>
+                <argument>../deploy/monitoring/cluster-alerts.yaml</argument>
+              </arguments>
+              <outputFile>${project.build.outputDirectory}/setup/cluster-alerts.yaml</outputFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.cyclonedx</groupId>

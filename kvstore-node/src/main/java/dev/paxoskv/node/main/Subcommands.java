@@ -32,6 +32,7 @@ import dev.paxoskv.node.cli.members.MemberCommand;
 import dev.paxoskv.node.cli.members.StatusCommand;
 import dev.paxoskv.node.cli.recovery.ReadmitCommand;
 import dev.paxoskv.node.cli.recovery.RecoverCommand;
+import dev.paxoskv.node.cli.setup.SetupCommand;
 import dev.paxoskv.node.cli.shell.Commands;
 import dev.paxoskv.node.cli.shell.CompleteCommand;
 import dev.paxoskv.node.cli.shell.CompletionCommand;
@@ -72,7 +73,7 @@ final class Subcommands {
             new Task("View history and undo", List.of("history", "diff", "revert", "compact", "erase-history")),
             new Task("Coordinate programs", List.of("lease", "lock", "elect", "holders")),
             new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "compare", "bench")),
-            new Task("Run a cluster", List.of("local", "node", "etcd", "member", "leader", "follow")),
+            new Task("Run a cluster", List.of("local", "setup", "node", "etcd", "member", "leader", "follow")),
             new Task("Control access and load", List.of("user", "role", "auth", "login", "whoami", "quota", "class")),
             new Task("Back up and repair", List.of("snapshot", "archive", "recover", "readmit", "log")),
             new Task("Use this command line", List.of("context", "shell", "completion", "help", "version")));
@@ -158,6 +159,7 @@ final class Subcommands {
             case "node" -> new NodeCommand();
             case "etcd" -> EtcdCommand.commandLine(console, PaxosKv.VERSION);
             case "local" -> new LocalCommand(console);
+            case "setup" -> SetupCommand.commandLine(console);
             case "log" -> LogCommand.commandLine(console);
             case "snapshot" -> SnapshotCommand.commandLine(console).addSubcommand(new SnapshotGetCommand(console));
             case "archive" -> ArchiveCommand.commandLine(console);

@@ -70,6 +70,7 @@ class EveryCommandIT {
             tools(tour, node);
             members(tour, node);
             users(tour, issuer);
+            setup(tour);
             tour.report(node.process().missingParts());
         }
         offline(tour);
@@ -304,6 +305,20 @@ class EveryCommandIT {
                 once role delete app
                 once auth disable
                 """.formatted(token));
+    }
+
+    private void setup(CommandTour tour) throws IOException {
+        tour.run("""
+                setup cluster ~/site-FORMAT n1=n1.example.org n2=fd00::2 => servers/n2
+                setup server ~/site-json FORMAT=FORMAT.example.org => servers/
+                setup renew ~/site-json => node.pem
+                once setup cluster ~/site --ca-cert ~/site-json/ca.pem --ca-key ~/site-json/ca-key.pem n1=10.0.0.1
+                """);
+        Files.writeString(
+                directory.resolve("both.pem"),
+                Files.readString(TestCertificates.ROOT.authority())
+                        + Files.readString(directory.resolve("site-json/ca.pem")));
+        tour.run("setup user ~/site-json app-FORMAT --read app/ --cacert ~/both.pem => users/app-");
     }
 
     private static void offline(CommandTour tour) {

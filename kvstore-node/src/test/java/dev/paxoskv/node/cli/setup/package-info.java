@@ -1,0 +1,4 @@
+@NullMarked
+package dev.paxoskv.node.cli.setup;
+
+import org.jspecify.annotations.NullMarked;
