@@ -1,4 +1,4 @@
-"""One node runs under systemd, installed with the commands of the packed manual, and stops without a failure."""
+"""One node runs under systemd, from the unit and the settings of the tarball, and stops without a failure."""
 
 import re
 import shutil
@@ -44,6 +44,10 @@ class Service(Node):
         settings = {**SETTINGS, "PAXOSKV_JAVA_OPTS": "-XX:TieredStopAtLevel=1"}
         variables = "".join(f"{name}={value}\n" for name, value in settings.items())
         self.machine.run(f"""
+            useradd --system --shell /usr/sbin/nologin paxoskv
+            mkdir /etc/paxoskv
+            cp /opt/paxoskv/systemd/node.env /etc/paxoskv
+            cp /opt/paxoskv/systemd/paxoskv.service /etc/systemd/system
             cp /mnt/etc/* /etc/paxoskv; printf %s '{variables}' >>/etc/paxoskv/node.env
             mkdir /etc/systemd/system/paxoskv.service.d
             printf '[Service]\nMemoryMax={self.memory_limit}\n' >/etc/systemd/system/paxoskv.service.d/memory.conf""")

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034 # functions.sh reads at_exit
 # The servers of install-on-servers.md, for the pages that use them. Background jobs replace systemd, but they take the
-# certificates, the cluster file and the settings from the pages.
+# certificates and the settings that the commands of the pages have written.
 use_own_data
 workspace=$PWD
 operations=$workspace/src-docs/operations
@@ -10,7 +10,7 @@ mkdir data
 
 leave_servers() {
   cd "$workspace" || return
-  rm -rf data paxoskv-certs
+  rm -rf data prod
 }
 
 # Prints the first block of a page that contains the text.
@@ -20,24 +20,18 @@ block_with() {
     inside { sub(/^ +/, ""); block = block $0 "\n" }' "$operations/$1"
 }
 
-# Does what the reader of the installation guide has done on the admin machine. Ends in the directory of the certificates.
+# Does what the reader of the installation guide has done on the admin machine.
 prepare_admin_machine() {
-  eval "$(block_with install-on-servers.md 'mkdir -m 700 paxoskv-certs')"
+  eval "$(block_with install-on-servers.md 'setup cluster prod')"
   eval "$(block_with install-on-servers.md 'context set' | grep -v status)"
 }
 
 # Starts the server with this number. It listens only on its own address, so that all servers can use the same ports.
 start_server() {
-  local name=n$1 certificates=$workspace/paxoskv-certs settings address
-  local paths="s|/var/lib/paxoskv|$workspace/data/$name|; s|/var/log/paxoskv/|$workspace/data/$name-|
-    s|/etc/paxoskv/node|$certificates/$name|; s|/etc/paxoskv|$certificates|"
-  if [ "$1" -le 3 ]; then
-    block_with install-on-servers.md '"rpc"' | sed "$paths" > "$workspace/data/$name.json"
-    settings="$(block_with install-on-servers.md PAXOSKV_INDEX | sed "s/INDEX=0/INDEX=$(($1 - 1))/")
-      PAXOSKV_CLUSTER_FILE=$workspace/data/$name.json"
-  else
-    settings=$(block_with membership.md PAXOSKV_CLUSTER_MODE)
-  fi
+  local name=n$1 settings address
+  local own=$workspace/prod/servers/$name
+  local paths="s|/var/lib/paxoskv|$workspace/data/$name|; s|/var/log/paxoskv/|$workspace/data/$name-|; s|/etc/paxoskv|$own|"
+  settings=$(grep '^PAXOSKV' "$own/node.env")
   address=$(awk -v host="$name.example.org" 'index($0, host) { print $1 }' /etc/hosts)
   rm -f "$workspace/$name.log"
   # shellcheck disable=SC2046 # one word for each setting

@@ -5,7 +5,7 @@ source "$documentation/servers.sh"
 prepare_admin_machine
 cd "$workspace" || return
 start_three_servers
-paxoskv archive run data/archive > archiver.log 2>&1 &
+paxoskv archive run data/archive --encryption-key-file prod/backup/backup.keys > archiver.log 2>&1 &
 until paxoskv archive status data/archive; do sleep 0.2; done
 old_cluster=$(ls data/archive)
 stop_jobs
@@ -13,7 +13,7 @@ rm -rf data/n{1,2,3}
 
 eval "$(block_with point-in-time-restore.md --replaces | sed -E "s|^sudo -u paxoskv ||; s|--to [0-9]+||
   s|/var/tmp/paxoskv-archive|data/archive|; s|/var/lib/paxoskv|data/n1|; s|--replaces [0-9a-f]+|--replaces $old_cluster|
-  s|/etc/paxoskv/node|paxoskv-certs/n1|g; s|/etc/paxoskv|paxoskv-certs|")"
+  s|/var/tmp/backup.keys|prod/backup/backup.keys|; s|/etc/paxoskv|prod/servers/n1|g")"
 for number in 1 2 3; do
   start_server $number
 done
