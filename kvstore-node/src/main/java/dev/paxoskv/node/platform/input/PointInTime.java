@@ -98,6 +98,8 @@ public sealed interface PointInTime {
                 // Go adds the abbreviation of the zone, and the monotonic clock
                 + "(?:(?<=\\d{4}) (?:[A-Z]{3,5}|[+-]\\d{2,4})(?: M=[+-][\\d.]+)?)?)?"
                 + "(?: \\([\\w ]+ (?:AGO|FROM NOW)\\))?");
+        private static final Pattern NUMBER = Pattern.compile("\\d+(?:\\.\\d+)?");
+        private static final Pattern NUMBER_WITH_UNIT = Pattern.compile(NUMBER.pattern() + "\\s*\\p{L}+");
         private static final String AGO = " AGO";
 
         private Parser() {}
@@ -108,11 +110,14 @@ public sealed interface PointInTime {
                 return revision(text, value);
             }
             if (value.startsWith("-")) {
-                return new Ago(Durations.parse(text.strip().substring(1)));
+                return distance(text, text.strip().substring(1).strip());
             }
             if (value.endsWith(AGO)) {
-                return new Ago(Durations.parse(
-                        value.substring(0, value.length() - AGO.length()).toLowerCase(Locale.ROOT)));
+                return distance(
+                        text,
+                        value.substring(0, value.length() - AGO.length())
+                                .strip()
+                                .toLowerCase(Locale.ROOT));
             }
             Matcher time = TIME.matcher(value);
             if (!time.matches()) {
@@ -126,6 +131,20 @@ public sealed interface PointInTime {
                 return new Time(instant(text, time, clock));
             } catch (DateTimeException impossible) {
                 throw invalid(text, "is not a valid date or time of day");
+            }
+        }
+
+        /** The examples in the errors of {@link Durations} lack the minus, and so are no points in time. */
+        private static Ago distance(String text, String amount) {
+            try {
+                return new Ago(Durations.parse(amount));
+            } catch (IllegalArgumentException invalid) {
+                if (NUMBER.matcher(amount).matches()) {
+                    throw invalid(text, "has no unit; write -" + amount + "s, -" + amount + "m or -" + amount + "h");
+                }
+                throw NUMBER_WITH_UNIT.matcher(amount).matches()
+                        ? invalid
+                        : invalid(text, "is not a distance; use a form such as -10s, -1m30s or -2h");
             }
         }
 

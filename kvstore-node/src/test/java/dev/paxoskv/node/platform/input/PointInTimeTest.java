@@ -48,7 +48,11 @@ class PointInTimeTest {
             yesterday            | is not a point in time
             2026-03-01 10:42 CST | is not a point in time
             5m                   | a distance such as -5m
-            -5                   | has no unit
+            -5                   | has no unit; write -5s, -5m or -5h
+            5 ago                | has no unit; write -5s, -5m or -5h
+            -soon                | use a form such as -10s
+            -1m30                | use a form such as -10s
+            -5x                  | has the unknown unit
             0                    | the first one is 1
             99999999999999999999 | too large
             25:00                | not a valid date or time
