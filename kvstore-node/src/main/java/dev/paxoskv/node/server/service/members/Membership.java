@@ -5,6 +5,7 @@ import dev.paxoskv.node.paxos.model.Change;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Rejected;
+import dev.paxoskv.node.paxos.model.Configuration;
 import dev.paxoskv.node.paxos.model.Member;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.server.replica.ClusterAdmin;
@@ -261,7 +262,17 @@ public final class Membership {
 
     /** Transfers the leadership to this voter, or with {@link MemberId#NONE} to the most up-to-date one. */
     public CompletableFuture<ChangeOutcome> transfer(MemberId target) {
-        return admin.transfer(target);
+        return admin.transfer(target)
+                .thenApply(outcome -> outcome instanceof Rejected rejected ? withNames(rejected) : outcome);
+    }
+
+    /** The protocol calls members by their ids, and people by their names. */
+    private Rejected withNames(Rejected rejected) {
+        String text = rejected.text();
+        for (Member member : view().configuration().map(Configuration::members).orElse(List.of())) {
+            text = text.replace("member " + member.id(), "member " + member.name());
+        }
+        return new Rejected(rejected.reason(), text);
     }
 
     /** Returns the error for a request that names an unknown member. */
