@@ -69,6 +69,14 @@ public final class Parameters {
         return new ClusterId(id(name, text));
     }
 
+    /** Checks the name of a new user or role, which all other requests for it have in their paths. */
+    public static String newName(String name) {
+        if (".".equals(name) || "..".equals(name)) {
+            throw Problem.invalid("the name must not be '.' or '..', because no path can contain it");
+        }
+        return name;
+    }
+
     /** Returns an id or a hash as 16 hexadecimal digits. */
     public static String hex(long value) {
         return HexFormat.of().toHexDigits(value);

@@ -9,6 +9,7 @@ import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.RoleInfo;
 import dev.paxoskv.node.server.api.rest.request.Exchange;
 import dev.paxoskv.node.server.api.rest.request.Measured;
+import dev.paxoskv.node.server.api.rest.request.Parameters;
 import dev.paxoskv.node.server.api.rest.request.Problem;
 import dev.paxoskv.node.server.api.rest.request.RequestTarget;
 import dev.paxoskv.node.server.service.Services;
@@ -70,7 +71,7 @@ public class RoleResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     public CompletionStage<Changed> add(RoutingContext http, NewRole body) {
-        return change(http, new AddRole(body.name()));
+        return change(http, new AddRole(Parameters.newName(body.name())));
     }
 
     /** Deletes a role, and takes it from all users. */

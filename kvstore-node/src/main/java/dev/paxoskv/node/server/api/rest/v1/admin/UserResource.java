@@ -8,6 +8,7 @@ import dev.paxoskv.client.internal.wire.AuthWire.NewUser;
 import dev.paxoskv.client.internal.wire.AuthWire.UserNames;
 import dev.paxoskv.client.model.UserInfo;
 import dev.paxoskv.node.server.api.rest.request.Measured;
+import dev.paxoskv.node.server.api.rest.request.Parameters;
 import dev.paxoskv.node.server.api.rest.request.Problem;
 import dev.paxoskv.node.server.service.Services;
 import dev.paxoskv.node.server.service.Users;
@@ -63,13 +64,14 @@ public class UserResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     public CompletionStage<Changed> add(RoutingContext http, NewUser body) {
+        String name = Parameters.newName(body.name());
         String password = body.password();
         if ("".equals(password)) {
             throw Problem.invalid("invalid body: password must not be empty; omit it for a user without a password");
         }
         return password == null
-                ? change(http, new AddUser(body.name(), NO_PASSWORD))
-                : users.changeWithPassword(context(http), password, hash -> new AddUser(body.name(), hash))
+                ? change(http, new AddUser(name, NO_PASSWORD))
+                : users.changeWithPassword(context(http), password, hash -> new AddUser(name, hash))
                         .thenApply(AuthResource::changed);
     }
 
