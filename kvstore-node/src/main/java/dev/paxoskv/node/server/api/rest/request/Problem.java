@@ -111,6 +111,11 @@ public record Problem(int status, String code, String detail, Effect effect) {
         return none(412, "precondition_failed", detail);
     }
 
+    public static Problem alreadyCompacted(long revision) {
+        return none(
+                410, "compacted", "the history is already compacted up to revision " + revision + " or a later one");
+    }
+
     public static Problem noLease() {
         return none(404, "lease_not_found", "the lease does not exist");
     }

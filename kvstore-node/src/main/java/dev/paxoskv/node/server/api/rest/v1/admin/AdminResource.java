@@ -25,8 +25,10 @@ import dev.paxoskv.node.server.replica.DetailCode;
 import dev.paxoskv.node.server.replica.NodeAdmin;
 import dev.paxoskv.node.server.replica.NodeAdmin.NodeIdentity;
 import dev.paxoskv.node.server.replica.NodeStatus;
+import dev.paxoskv.node.server.replica.request.StoreException;
 import dev.paxoskv.node.server.service.Maintenance;
 import dev.paxoskv.node.server.service.Services;
+import dev.paxoskv.node.statemachine.command.ErrorCode;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -36,6 +38,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -148,7 +151,12 @@ public class AdminResource {
     public CompletionStage<Compacted> compact(RoutingContext http, Compaction body) {
         return maintenance
                 .compact(context(http), body.revision())
-                .thenApply(now -> new Compacted(body.revision(), now));
+                .thenApply(now -> new Compacted(body.revision(), now))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure.getCause() instanceof StoreException rejected
+                                        && rejected.failure().code() == ErrorCode.COMPACTED
+                                ? new ProblemException(Problem.alreadyCompacted(body.revision()))
+                                : failure));
     }
 
     /** Returns a hash of all data at a revision, by default the current one, to compare nodes. Reads the whole store. */
