@@ -3884,7 +3884,7 @@ class Client(_Undo, _AsyncExit):
     ) -> Iterator[Match]:
         """Returns up to `limit` matches of a text `within` "keys", "values" or "both", in the order of their keys.
 
-        `ignore_case` applies to ASCII letters. Each page shows the newest revision, and only keys that the user may
+        `ignore_case` applies to UTF-8 letters. Each page shows the newest revision, and only keys that the user may
         read. There is no index, so narrow the search of a large store with a `prefix`.
         """
         wanted = _bytes(text)

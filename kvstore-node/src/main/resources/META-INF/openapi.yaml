@@ -748,7 +748,7 @@ paths:
             default: keys
         - name: ignore_case
           in: query
-          description: Ignore the case of ASCII letters
+          description: Ignore the case of letters in UTF-8
           schema:
             type: boolean
             default: false
@@ -1085,6 +1085,7 @@ paths:
               example:
                 revision: '12'
                 time: '2027-01-04T18:44:04Z'
+                compact_revision: '5'
               schema:
                 type: object
                 title: DatedRevision
@@ -1107,6 +1108,9 @@ paths:
                     description: >-
                       `true` if the expiry of a lease is known to have made the revision, which then has no `user`.
                       Otherwise it is missing.
+                  compact_revision:
+                    type: string
+                    description: The revision of the last compaction, after which a watch can begin. It is 0 before the first.
         '400':
           $ref: '#/components/responses/BadRequest'
         '409':
@@ -6046,6 +6050,7 @@ components:
         - data_bytes
         - history_bytes
         - log_bytes
+        - dead_bytes
         - lacks_memory
       properties:
         data_bytes:
@@ -6053,10 +6058,13 @@ components:
           description: The space for the current keys and values, with their approximate overhead
         history_bytes:
           type: string
-          description: 'The rest of the used space: old versions, and space that compaction has not freed yet'
+          description: The approximate space for the old versions that are not compacted
         log_bytes:
           type: string
           description: The space for the log
+        dead_bytes:
+          type: string
+          description: 'The rest of the used space: compacted versions and replaced pages that the member has not freed yet'
         lacks_memory:
           type: boolean
           description: Whether it is the heap that is full

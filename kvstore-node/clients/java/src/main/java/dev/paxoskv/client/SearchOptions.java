@@ -32,7 +32,7 @@ public final class SearchOptions {
         return this;
     }
 
-    /** Ignores the case of ASCII letters. */
+    /** Ignores the case of letters. */
     public SearchOptions ignoreCase() {
         ignoreCase = true;
         return this;

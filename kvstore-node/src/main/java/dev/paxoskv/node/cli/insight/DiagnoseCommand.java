@@ -135,11 +135,12 @@ public final class DiagnoseCommand extends ClientCommand {
                 .filter(space -> space.shares() != null && space.usedBytes() > 0)
                 .max(Comparator.comparingLong(MemberStatus.Space::usedBytes))
                 .map(MemberStatus.Space::shares)
-                .map(shares -> "Space: %s current data, %s history, %s log"
+                .map(shares -> "Space: %s current data, %s history, %s log, %s dead"
                         .formatted(
                                 Cells.bytes(shares.dataBytes()),
                                 Cells.bytes(shares.historyBytes()),
-                                Cells.bytes(shares.logBytes())));
+                                Cells.bytes(shares.logBytes()),
+                                Cells.bytes(shares.deadBytes())));
     }
 
     /** No alarm covers an archiver that has never started, because the members cannot know that one should run. */

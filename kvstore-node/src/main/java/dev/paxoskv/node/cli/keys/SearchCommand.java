@@ -50,7 +50,7 @@ public final class SearchCommand extends ClientCommand {
 
     @Option(
             names = {"-i", "--ignore-case"},
-            description = "Ignore the case of ASCII letters.")
+            description = "Ignore the case of letters.")
     private boolean ignoreCase;
 
     @Option(names = "--limit", paramLabel = "N", description = "Print at most N keys (default: all).")

@@ -23,6 +23,9 @@ public final class Search {
     private final In in;
     private final boolean ignoreCase;
 
+    /** Whether to ignore the case of letters outside ASCII too, which needs a copy of each key and value. */
+    private final boolean foldsLetters;
+
     /** For each matched length, the length that still matches after a mismatch. */
     private final int[] fallback;
 
@@ -43,14 +46,15 @@ public final class Search {
      */
     public record Page(long revision, int examined, List<Match> matches, byte @Nullable [] next) {}
 
-    /** Creates a search for a text that is not empty. Only ASCII letters have a case. */
+    /** Creates a search for a text that is not empty. Only letters in UTF-8 have a case. */
     public Search(byte[] text, In in, boolean ignoreCase) {
         this.in = in;
         this.ignoreCase = ignoreCase;
-        this.text = text;
+        foldsLetters = ignoreCase && new String(text, UTF_8).codePoints().anyMatch(Search::isWideLetter);
+        this.text = foldsLetters ? withLettersFolded(text) : text;
         fallback = new int[text.length + 1];
         for (int i = 1; i < text.length; i++) {
-            fallback[i + 1] = step(fallback[i], text[i]);
+            fallback[i + 1] = step(fallback[i], this.text[i]);
         }
     }
 
@@ -106,7 +110,8 @@ public final class Search {
     }
 
     /** The position of the first match; -1 if there is none. */
-    int find(byte[] bytes) {
+    int find(byte[] stored) {
+        byte[] bytes = foldsLetters ? withLettersFolded(stored) : stored;
         int matched = 0;
         for (int i = 0; i < bytes.length; i++) {
             matched = step(matched, bytes[i]);
@@ -123,6 +128,31 @@ public final class Search {
             matched = fallback[matched];
         }
         return fold(text[matched]) == fold(next) ? matched + 1 : 0;
+    }
+
+    private static boolean isWideLetter(int character) {
+        return character > 0x7f && Character.toLowerCase(character) != Character.toUpperCase(character);
+    }
+
+    /** Folds the characters of more than one byte. The few whose length would change stay, so that all keep their positions. */
+    private static byte[] withLettersFolded(byte[] bytes) {
+        byte[] folded = bytes.clone();
+        for (int at = 0; at < bytes.length; at++) {
+            int length = Integer.numberOfLeadingZeros(~bytes[at] << 24);
+            if (length < 2 || length > 4 || startOfCharacter(bytes, at + 1) < at + length) {
+                continue;
+            }
+            int character = bytes[at] & (0x7f >> length);
+            for (int i = 1; i < length; i++) {
+                character = (character << 6) | (bytes[at + i] & 0x3f);
+            }
+            int lower = Character.toLowerCase(Character.toUpperCase(character));
+            if (lower != character) {
+                byte[] encoded = Character.toString(lower).getBytes(UTF_8);
+                System.arraycopy(encoded, 0, folded, at, encoded.length == length ? length : 0);
+            }
+        }
+        return folded;
     }
 
     private int fold(byte letter) {

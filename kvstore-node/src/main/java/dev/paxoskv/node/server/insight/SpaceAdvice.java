@@ -17,6 +17,10 @@ final class SpaceAdvice {
         }
         String parts = "Current data takes %s, history %s, and the log %s. "
                 .formatted(size(shares.dataBytes()), size(shares.historyBytes()), size(shares.logBytes()));
+        if (shares.deadBytes() > shares.dataBytes() + shares.historyBytes() + shares.logBytes()) {
+            return parts + "The other " + size(shares.deadBytes())
+                    + " are dead space, which a full member frees by itself. If this lasts, add space.";
+        }
         // users cannot shorten the log, so it decides only if little else is left
         if (shares.logBytes() > 9 * (shares.dataBytes() + shares.historyBytes())) {
             return parts

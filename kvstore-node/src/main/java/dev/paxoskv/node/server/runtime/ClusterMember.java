@@ -299,7 +299,11 @@ final class ClusterMember implements RenewalBackup {
         planMemory(space);
         metrics.vitals()
                 .watchSpace(used -> MemberStatus.Shares.of(
-                        used, opened.space().currentBytes(), size.logBytes(), space.lacksMemory()));
+                        used,
+                        opened.space().currentBytes(),
+                        opened.space().readableBytes() - opened.space().currentBytes(),
+                        size.logBytes(),
+                        space.lacksMemory()));
         Replica running = new Replica(
                 config.replica(),
                 opened,

@@ -43,15 +43,15 @@ public final class PointsInTime {
         this.log = log;
     }
 
-    /** A revision that can be read, the second in which it was written if that is known, and who made it. */
-    public record Point(long revision, @Nullable Instant time, Author author) {}
+    /** A revision that can be read, the second in which it was written if that is known, who made it, and the last compaction. */
+    public record Point(long revision, @Nullable Instant time, Author author, long compactRevision) {}
 
     /** Finds the revision of a point. Fails with a {@link TimeException} or a {@link StoreException} if it cannot be read. */
     public CompletableFuture<Point> resolve(RequestContext request, PointInTime point, Consistency consistency) {
         return access.read(request, consistency, view -> {
             view.authorization().requireLogin();
             long revision = revision(view, point, log.clock());
-            return new Point(revision, timeOf(view.times(), revision), view.authorOf(revision));
+            return new Point(revision, timeOf(view.times(), revision), view.authorOf(revision), view.compactRevision());
         });
     }
 
@@ -62,7 +62,7 @@ public final class PointsInTime {
                         ? CompletableFuture.failedFuture(failure)
                         : past.ofChanges(request, consistency, history -> {
                             Origin origin = new HistoryTimes(history).originOf(recorded(history, point, false));
-                            return new Point(origin.revision(), timeOf(origin), origin.author());
+                            return new Point(origin.revision(), timeOf(origin), origin.author(), history.compacted());
                         }));
     }
 

@@ -11,6 +11,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -111,17 +112,33 @@ class BrowseTest {
     @Test
     void searchFindsWhatIndexOfFinds() {
         Random random = new Random(2);
-        IntFunction<String> word = length -> random.ints(length, 0, 3)
-                .mapToObj(i -> "abA".substring(i, i + 1))
+        IntFunction<String> word = length -> random.ints(length, 0, random.nextBoolean() ? 3 : 7)
+                .mapToObj(i -> "abA\u00e4\u00c4\u1e01\u1e00".substring(i, i + 1))
                 .collect(Collectors.joining());
         for (int i = 0; i < 2000; i++) {
             String text = word.apply(1 + random.nextInt(6));
             String value = word.apply(random.nextInt(40));
             assertThat(new Search(bytes(text), Search.In.KEYS, false).find(bytes(value)))
-                    .isEqualTo(value.indexOf(text));
+                    .isEqualTo(offset(value, value.indexOf(text)));
             assertThat(new Search(bytes(text), Search.In.KEYS, true).find(bytes(value)))
-                    .isEqualTo(value.toLowerCase(Locale.ROOT).indexOf(text.toLowerCase(Locale.ROOT)));
+                    .isEqualTo(offset(value, value.toLowerCase(Locale.ROOT).indexOf(text.toLowerCase(Locale.ROOT))));
         }
+    }
+
+    private static int offset(String value, int index) {
+        return index < 0 ? index : bytes(value.substring(0, index)).length;
+    }
+
+    @Test
+    void searchIgnoresTheCaseOfLettersBetweenOtherBytes() {
+        byte[] value = HexFormat.of().parseHex("ffe2f7bfbfbfc384ce");
+
+        assertThat(new Search(bytes("\u00e4"), Search.In.KEYS, true).find(value))
+                .isEqualTo(6);
+        assertThat(new Search(bytes("\u00f6"), Search.In.KEYS, true).find(value))
+                .isEqualTo(-1);
+        assertThat(new Search(new byte[] {(byte) 0x84}, Search.In.KEYS, true).find(value))
+                .isEqualTo(7);
     }
 
     @Test

@@ -240,14 +240,17 @@ class ClusterStatusTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2, 30, false, history 68.0 MiB",
-        "2, 30, false, Compact the history",
-        "39, 60, false, delete keys",
-        "5, 94, false, shortens its log",
-        "2, 30, true, raise the heap"
+        "2, 60, 30, false, history 60.0 MiB",
+        "2, 60, 30, false, Compact the history",
+        "2, 0, 30, false, 68.0 MiB are dead space",
+        "39, 0, 30, false, delete keys",
+        "39, 1, 60, false, delete keys",
+        "5, 1, 94, false, shortens its log",
+        "2, 68, 30, true, raise the heap"
     })
-    void theAdviceFollowsWhatTakesTheSpace(long data, long log, boolean lacksMemory, String advice) {
-        MemberStatus.Shares shares = MemberStatus.Shares.of(100 << 20, data << 20, log << 20, lacksMemory);
+    void theAdviceFollowsWhatTakesTheSpace(long data, long history, long log, boolean lacksMemory, String advice) {
+        MemberStatus.Shares shares =
+                MemberStatus.Shares.of(100 << 20, data << 20, history << 20, log << 20, lacksMemory);
 
         assertThat(SpaceAdvice.of(new MemberStatus.Space("no_space", 0, 0, 0, 0, shares)))
                 .contains(advice);

@@ -44,13 +44,14 @@ public record MemberStatus(
             long reserveBytes,
             @Nullable Shares shares) {}
 
-    /** What the used space holds. The history is the rest: old versions, and space that a compaction has not freed yet. */
-    public record Shares(long dataBytes, long historyBytes, long logBytes, boolean lacksMemory) {
-        /** Data that no checkpoint has written yet is only in the log, and counts as data. */
-        public static Shares of(long used, long data, long log, boolean lacksMemory) {
+    /** What the used space holds. The history is the old versions that are not compacted, and the rest is dead. */
+    public record Shares(long dataBytes, long historyBytes, long logBytes, long deadBytes, boolean lacksMemory) {
+        /** Versions that no checkpoint has written yet are only in the log, and count as data or history. */
+        public static Shares of(long used, long data, long history, long log, boolean lacksMemory) {
             long ofData = Math.min(used, data);
-            long ofLog = Math.min(used - ofData, log);
-            return new Shares(ofData, used - ofData - ofLog, ofLog, lacksMemory);
+            long ofHistory = Math.clamp(history, 0, used - ofData);
+            long ofLog = Math.min(used - ofData - ofHistory, log);
+            return new Shares(ofData, ofHistory, ofLog, used - ofData - ofHistory - ofLog, lacksMemory);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.server.api.rest.v1;
 
+import dev.paxoskv.client.internal.wire.DatedRevision;
 import dev.paxoskv.client.model.RevisionInfo;
 import dev.paxoskv.node.platform.input.PointInTime;
 import dev.paxoskv.node.server.api.rest.request.Exchange;
@@ -33,17 +34,19 @@ public class RevisionResource {
     /** Returns the revision of a point. */
     @GET
     @Measured("revision")
-    public CompletionStage<RevisionInfo> revision(RoutingContext http) {
+    public CompletionStage<DatedRevision> revision(RoutingContext http) {
         Exchange exchange = Exchange.of(http).onlyReads();
         exchange.target().requireOnly("at", "consistency");
         RequestTarget target = exchange.target();
         return services.pointsInTime()
                 .describe(exchange.context(), point("at", target), target.consistency())
-                .thenApply(point -> new RevisionInfo(
-                        point.revision(),
-                        point.time(),
-                        point.author().user(),
-                        point.author().leaseExpired() ? Boolean.TRUE : null));
+                .thenApply(point -> new DatedRevision(
+                        new RevisionInfo(
+                                point.revision(),
+                                point.time(),
+                                point.author().user(),
+                                point.author().leaseExpired() ? Boolean.TRUE : null),
+                        point.compactRevision()));
     }
 
     /** Starts a read, at the point {@code at} if the request has one. A cursor has its own revision. */
