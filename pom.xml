@@ -74,6 +74,7 @@
     <lit.version>3.3.3</lit.version>
     <lit-element.version>4.2.2</lit-element.version>
     <reactive-element.version>2.1.2</reactive-element.version>
+    <jsdiff.version>8.0.4</jsdiff.version>
     <selenium.version>4.55.0</selenium.version>
     <jspecify.version>1.0.1</jspecify.version>
     <archunit.version>1.5.1</archunit.version>

@@ -262,6 +262,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>diff</artifactId>
+      <version>${jsdiff.version}</version>
+      <scope>runtime</scope>
+    </dependency>
 
     <!-- The core simulator, and the models of the state machine. -->
     <dependency>
@@ -344,6 +350,10 @@
         <directory>${console.libraries}/reactive-element/${reactive-element.version}</directory>
         <targetPath>console/lib/reactive-element</targetPath>
       </resource>
+      <resource>
+        <directory>${console.libraries}/../webjars/diff/${jsdiff.version}/libesm</directory>
+        <targetPath>console/lib/diff</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -375,6 +385,11 @@
                 <artifactItem>
                   <groupId>org.mvnpm.at.lit</groupId>
                   <artifactId>reactive-element</artifactId>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>diff</artifactId>
+                  <includes>**/libesm/diff/array.js,**/libesm/diff/base.js</includes>
                 </artifactItem>
               </artifactItems>
               <includes>**/_static/*/*/*.js,**/_static/*/*/directives/*.js,**/_static/*/*/LICENSE</includes>

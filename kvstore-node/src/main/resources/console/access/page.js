@@ -1,5 +1,5 @@
 import { html, nothing } from 'lit';
-import { get, segment, send } from '../core/api.js';
+import { fitsPath, get, segment, send } from '../core/api.js';
 import { Poll } from '../core/poll.js';
 import { link } from '../core/route.js';
 import { session } from '../core/session.js';
@@ -25,7 +25,7 @@ class AccessPage extends Page {
   async #load(kind, signal) {
     /** @type {string[]} */
     const names = (await get(`auth/${kind}`, {}, signal))[kind];
-    const shown = pageOf(names, this.params[kind]).filter((each) => !/^\.\.?$/.test(each));
+    const shown = pageOf(names, this.params[kind]).filter(fitsPath);
     return { names, rows: await Promise.all(shown.map((each) => get(`auth/${kind}/${segment(each)}`, {}, signal))) };
   }
 
@@ -49,9 +49,15 @@ class AccessPage extends Page {
         : notice('info', 'No login is required. Every client that reaches a node can read and change all keys.')}
       ${me.administrator && !mayChange ? notice('info', 'Changes of users and roles need the client certificate of root.') : nothing}
       ${me.administrator ? loaded(this.#poll, ({ users, roles }) => html`
-        ${card('users', 'Users', [userTable(users.rows, roles.names, mayChange), pager('access', this.params, 'users', users.names.length)], add('New user', addUser))}
-        ${card('roles', 'Roles', [roleTable(roles.rows, mayChange), pager('access', this.params, 'roles', roles.names.length)], add('New role', addRole))}`) : nothing}`;
+        ${card('users', 'Users', [userTable(users.rows, roles.names, mayChange), unmanaged('user', users.names), pager('access', this.params, 'users', users.names.length)], add('New user', addUser))}
+        ${card('roles', 'Roles', [roleTable(roles.rows, mayChange), unmanaged('role', roles.names), pager('access', this.params, 'roles', roles.names.length)], add('New role', addRole))}`) : nothing}`;
   }
+}
+
+/** The API of etcd accepts names that no path can have. @param {string} kind @param {string[]} names */
+function unmanaged(kind, names) {
+  return names.filter((each) => !fitsPath(each)).map((each) => notice('warning', html`There is also the ${kind} <code>${each}</code>,
+    whose name a browser cannot send. Show or delete it with <code>etcdctl ${kind}</code>.`));
 }
 
 /** @param {Me} me */

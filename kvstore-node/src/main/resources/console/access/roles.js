@@ -52,8 +52,11 @@ function grant(role) {
       </select></label>
       <label>Prefix or key <input name="keys" class="key" autocomplete="off" spellcheck="false"></label>`,
     action: () => 'Add',
-    isComplete: ({ scope, keys }) => (scope === 'all') === !keys,
-    run: ({ access, scope, keys }) => add(role, access, scope === 'key' ? 'key' : 'prefix', fromTyped(keys)),
+    run: ({ access, scope, keys }) => {
+      if (scope === 'all' && keys) throw new Error('A permission for all keys has no prefix or key. Clear that field.');
+      if (scope !== 'all' && !keys) throw new Error(`Enter the ${scope}, or choose all keys.`);
+      return add(role, access, scope === 'key' ? 'key' : 'prefix', fromTyped(keys));
+    },
   });
 }
 

@@ -1,5 +1,7 @@
 import { html, nothing } from 'lit';
 import { segment, send } from '../core/api.js';
+import { fromText } from '../core/bytes.js';
+import { typed } from '../core/escapes.js';
 import { session } from '../core/session.js';
 import { ask } from '../widgets/dialog.js';
 import { icon } from '../widgets/icons.js';
@@ -57,7 +59,10 @@ function remove(user) {
 function grant(user, roles) {
   return ask({
     title: html`Grant a role to ${name(user.name)}`,
-    body: () => html`<label>Role <select name="role">${roles.map((role) => html`<option value=${role}>${role}</option>`)}</select></label>`,
+    body: () => html`<label>Role <select name="role" required>
+      <option value="">Choose a role</option>
+      ${roles.map((role) => html`<option value=${role}>${typed(fromText(role))}</option>`)}
+    </select></label>`,
     action: () => 'Grant',
     run: ({ role }) => send('PUT', `${pathOf(user)}/roles/${segment(role)}`),
   });

@@ -2,13 +2,14 @@ import { html, nothing } from 'lit';
 import { field } from '../core/bytes.js';
 import { count, plural, time } from '../core/format.js';
 import { link } from '../core/route.js';
-import { revisions, watch } from '../core/watch.js';
+import { watch } from '../core/watch.js';
 import { STYLES } from '../values/version.js';
 import { Element } from '../widgets/element.js';
-import { keyName } from '../widgets/names.js';
+import { excerpt, keyName } from '../widgets/names.js';
 import { empty, failure, loading, notice } from '../widgets/states.js';
 import { Viewport } from '../widgets/viewport.js';
 import { changeOf, inspect, revisionOf } from './change.js';
+import { startOf } from './start.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { RevisionJson } from '../core/watch.js' */
 /** @import { Change } from './change.js' */
@@ -16,10 +17,6 @@ import { changeOf, inspect, revisionOf } from './change.js';
 const MAX_ROWS = 2000;
 const MAX_LEASED = 20_000;
 const RENDER_MILLIS = 250;
-
-/** How many past revisions the feed begins with. The node sends their values too, so it is not all that a watch reaches. */
-const PAST_REVISIONS = 1000;
-const PAST_REVISIONS_FOR_DELETIONS = 20_000;
 
 /** The changes of a prefix as they happen, newest first. The list stands still while it is scrolled or paused. */
 class Feed extends Element {
@@ -33,6 +30,7 @@ class Feed extends Element {
   #shown = [];
   #total = 0;
   #totalShown = 0;
+  /** The feed has all changes from this revision on. */
   #first = 0;
   #oldest = 0;
   #timer = 0;
@@ -52,7 +50,7 @@ class Feed extends Element {
 
   connectedCallback() {
     super.connectedCallback();
-    this.#follow(this.onlyDeleted ? PAST_REVISIONS_FOR_DELETIONS : PAST_REVISIONS);
+    this.#follow(false);
   }
 
   disconnectedCallback() {
@@ -60,8 +58,8 @@ class Feed extends Element {
     this.#left.abort();
   }
 
-  /** @param {number} past the number of revisions */
-  async #follow(past) {
+  /** @param {boolean} readsAll whether to begin at the last compaction */
+  async #follow(readsAll) {
     this.#left.abort();
     this.#left = new AbortController();
     this.#received = [];
@@ -69,10 +67,11 @@ class Feed extends Element {
     this.#totalShown = -1;
     this.#hasGap = false;
     const { signal } = this.#left;
-    const { oldest, newest } = await revisions(this.path, signal);
+    const { oldest, first, searched } = await startOf(this.path, this.onlyDeleted, signal);
+    if (signal.aborted) return;
     this.#oldest = oldest;
-    this.#first = Math.max(oldest, newest - past);
-    watch(this.path, this.#first, {
+    this.#first = readsAll ? oldest : searched;
+    watch(this.path, readsAll ? oldest : first, {
       onRevision: (json) => this.#add(json),
       onState: (error) => {
         this.#connection = { error };
@@ -128,12 +127,12 @@ class Feed extends Element {
       <div class="change heading" aria-hidden="true"><span>Time</span><span>Revision</span><span>Change</span><span>Key</span><span>Value</span></div>
       <div class="viewport" role="group" aria-label="Changes">
         ${this.#shown.length ? this.#viewport.render(this.#shown, (change) => change, (change) => this.#row(change))
-          : empty(this.onlyDeleted ? 'No recent deletions' : 'No recent changes', 'They appear here as they happen.')}
+          : empty(`No ${this.onlyDeleted ? 'deletions' : 'changes'} since revision ${this.#first}`, 'New ones appear here as they happen. The tab Period reaches further back.')}
       </div>
       <footer>
         <span><span class="dot ${error ? 'degraded' : this.isPaused ? '' : 'ok'}"></span>${state}</span>
         <span class="muted" id="received">${plural(this.#total, 'change')} since revision ${this.#first}${this.#total > MAX_ROWS ? `; the newest ${count(MAX_ROWS)} are shown` : ''}</span>
-        ${this.#first > this.#oldest ? html`<button class="plain" @click=${() => this.#follow(Infinity)}>Read back to the last compaction</button>` : nothing}
+        ${this.#first > this.#oldest ? html`<button class="plain" @click=${() => this.#follow(true)}>Read back to the last compaction</button>` : nothing}
         <a href=${link('changes', { view: 'period', prefix: this.path, only_deleted: this.onlyDeleted || undefined })}>Earlier ${this.onlyDeleted ? 'deletions' : 'changes'}</a>
         <button class="plain" @click=${() => (this.isPaused = !this.isPaused)}>${this.isPaused ? 'Resume' : 'Pause'}</button>
       </footer>`;
@@ -147,7 +146,7 @@ class Feed extends Element {
       <span class="muted">${revision.number}</span>
       <span><span class="badge ${STYLES[kind]}">${kind}</span></span>
       <span class="cut">${change.isLeased ? html`<span class="badge">lease</span> ` : nothing}${keyName(key)}</span>
-      <span class="muted cut">${keyName(preview.replace(/[ \t\r\n]+/g, ' '))}</span>
+      <span class="muted cut">${excerpt(preview)}</span>
     </button>`;
   }
 }

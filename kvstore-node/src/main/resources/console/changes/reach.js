@@ -2,7 +2,6 @@ import { html, nothing } from 'lit';
 import { get } from '../core/api.js';
 import { loadStatus } from '../core/cluster.js';
 import { ago, sentence, time } from '../core/format.js';
-import { versionsOf } from '../core/versions.js';
 import { Element } from '../widgets/element.js';
 
 /** Says how far back undo reaches, and why. It needs only the permission to read its prefix. */
@@ -27,7 +26,7 @@ class Reach extends Element {
     this.#reach = (await loadStatus())?.undo;
     if (this.#reach) return;
     // A proxy may not route the status.
-    const { oldest } = await versionsOf(`${this.path}\0`, undefined, 1);
+    const { from_revision: oldest } = await get('changes', { prefix: this.path, limit: 1 });
     this.#reach = { oldest_revision: oldest };
     this.#reach.oldest_time = (await get('revision', { at: oldest })).time;
   }

@@ -10,6 +10,7 @@ import { ask } from '../widgets/dialog.js';
 import { Element } from '../widgets/element.js';
 import { keyLink, keyName, madeBy, madeIn } from '../widgets/names.js';
 import { empty, failure, notice } from '../widgets/states.js';
+import { toast } from '../widgets/toast.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Entry } from '../core/store.js' */
 /** @import { Origin } from '../core/versions.js' */
@@ -42,6 +43,10 @@ const STEPS = {
  * @property {boolean} isDone
  */
 
+/** @param {Result} result */
+const headlineOf = ({ reverted, leftCount }) =>
+  (leftCount ? `Reverted only ${count(reverted)} of ${plural(reverted + leftCount, 'key')}` : `Reverted ${plural(reverted, 'key')}`);
+
 /** Compares a prefix with an earlier point, and writes the old values again. */
 class Revert extends Element {
   static properties = { path: {}, point: {}, undo: {}, author: {}, onlyDeleted: { type: Boolean } };
@@ -54,6 +59,7 @@ class Revert extends Element {
   /** @type {{ to: string, plan_revision: string } | undefined} set when the comparison is complete */
   #plan;
   #isAtomic = false;
+  #isApplying = false;
   /** @type {Partial<Origin>} of the revision to go back to, or of the first one to undo */
   #origin = {};
   /** @type {Result | undefined} */
@@ -81,6 +87,7 @@ class Revert extends Element {
   disconnectedCallback() {
     super.disconnectedCallback();
     this.#left.abort();
+    if (this.#isApplying) toast('The revert continues. Keep this tab open until it has ended.', { stays: true });
   }
 
   get #scope() {
@@ -173,12 +180,23 @@ class Revert extends Element {
           : notice('warning', html`<strong>This revert is not atomic.</strong> It takes several transactions, so clients can see a part of it.`)}`,
       action: () => (this.#result ? 'Continue' : 'Revert'),
       isDangerous: this.#counts.delete > 0,
-      run: () => this.#apply().catch((error) => {
-        // The dialog may be all that is left to say so, for example at the end of a login.
-        if (this.#result?.reverted) error.message = `${this.#progress} ${sentence(error.message)}`;
-        throw error;
-      }),
+      run: () => this.#run(),
     });
+  }
+
+  /** Goes on if the user opens another page, and then reports its end there. */
+  async #run() {
+    this.#isApplying = true;
+    try {
+      const result = await this.#apply();
+      if (!this.isConnected) toast(`The revert has ended. ${headlineOf(result)}.`, { stays: true });
+    } catch (error) {
+      // The dialog may be all that is left to say so, for example at the end of a login.
+      if (error instanceof Error && this.#result?.reverted) error.message = `${this.#progress} ${sentence(error.message)}`;
+      throw error;
+    } finally {
+      this.#isApplying = false;
+    }
   }
 
   /** Each request is safe to repeat, so after an error this continues where it was. */
@@ -196,6 +214,7 @@ class Revert extends Element {
       result.isDone = !answer.cursor;
       this.requestUpdate();
     }
+    return result;
   }
 
   render() {
@@ -238,12 +257,13 @@ class Revert extends Element {
   }
 
   /** @param {Result} result */
-  #outcome({ reverted, leftCount, left }) {
+  #outcome(result) {
+    const { leftCount, left } = result;
     return html`
       ${leftCount ? notice('warning', html`<strong>Not reverted: ${plural(leftCount, 'key')},</strong> with a lease,
         written again later, too large, or with an erased old value. <ul>${left.map((key) => html`<li>${keyLink(key)}</li>`)}</ul>
         ${leftCount > left.length ? `And ${count(leftCount - left.length)} more.` : nothing}`) : nothing}
-      ${empty(leftCount ? `Reverted only ${count(reverted)} of ${plural(reverted + leftCount, 'key')}` : `Reverted ${plural(reverted, 'key')}`, html`<a href=${link('keys', { prefix: this.path })}>See the keys</a>, or
+      ${empty(headlineOf(result), html`<a href=${link('keys', { prefix: this.path })}>See the keys</a>, or
         <a href=${link('changes', { view: 'revert', prefix: this.path, to: this.#plan?.plan_revision })}>go back to the state before this revert</a>.`)}`;
   }
 }

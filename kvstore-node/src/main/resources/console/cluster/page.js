@@ -103,15 +103,23 @@ function members(status) {
     ['Space', space],
     ['Up for', (member) => (member.status ? duration(Number(member.status.uptime_millis) / 1000) : '–')],
     ['Version', (member) => member.status?.version ?? '–'],
-    ['', (member) => (canLead(member) ? html`<button class="plain" @click=${() => transfer(member)}>Make leader</button>` : nothing), 'actions'],
+    ['', (member) => (canLead(member) ? html`<button class="plain" @click=${() => transfer(member, status)}>Make leader</button>` : nothing), 'actions'],
   ]);
 }
 
 /** @param {Member} member */
-function transfer(member) {
+const priorityOf = ({ placement }) => Number(placement?.leader_priority ?? 0);
+
+/** @param {Member} member @param {Status} status */
+function transfer(member, status) {
+  const [preferred] = status.members.filter((other) => other.role === 'voter' && priorityOf(other) > priorityOf(member))
+    .sort((a, b) => priorityOf(b) - priorityOf(a));
   return ask({
     title: html`Make ${name(member.name)} the leader?`,
-    body: () => html`<p>Writes wait until it has taken over.</p>`,
+    body: () => html`<p>Writes wait until it has taken over.</p>
+      ${preferred ? notice('warning', html`<strong>This will not last, because ${name(preferred.name)} has a higher leader priority.</strong>
+        The cluster moves the leadership on by itself, after 30 seconds at the earliest. To keep this leader, first change
+        the priorities with <code>paxoskv member place</code>.`) : nothing}`,
     action: () => 'Make leader',
     run: () => send('PUT', 'cluster/leader', { json: { member_id: member.member_id } }),
   });

@@ -107,9 +107,11 @@ export function get(path, query, signal) {
   return send('GET', path, { query, signal });
 }
 
+/** Browsers resolve `.` and `..` in any spelling, so the request would go to another route. @param {string} name */
+export const fitsPath = (name) => name !== '.' && name !== '..';
+
 /** Returns a name as one segment of a path. @param {string} name */
 export function segment(name) {
-  // Browsers resolve these in any spelling, so the request would go to another route.
-  if (name === '.' || name === '..') throw new Error(`A browser cannot use the name "${name}". Use the command line.`);
+  if (!fitsPath(name)) throw new Error(`A browser cannot use the name "${name}". Use etcdctl.`);
   return encodeURIComponent(name);
 }

@@ -2,7 +2,7 @@
 import { get } from './api.js';
 
 /**
- * @typedef {{ data_bytes: string, history_bytes: string, log_bytes: string }} Shares
+ * @typedef {{ data_bytes: string, history_bytes: string, log_bytes: string, dead_bytes: string }} Shares
  * @typedef {{ code: string, severity: string, problem: string, action: string }} Alarm
  *
  * @typedef {object} MemberStatus

@@ -1,11 +1,11 @@
-// Makes every byte visible. Control characters, marks that change the direction of text, and bytes that are not UTF-8
-// could otherwise make two keys look alike.
+// Makes every byte visible. Control characters, marks that change the direction of text, bytes that are not UTF-8, unusual
+// spaces, and spaces at the ends could otherwise make two keys look alike.
 import { fromText, hex, toText } from './bytes.js';
 /** @import { Bytes } from './bytes.js' */
 
-/** A run of ASCII, what may be one character of UTF-8, or a single byte. */
-const UNIT = /[^\x80-\xff]+|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|[^]/g;
-const HIDDEN = /([\p{Cc}\p{Cf}\p{Zl}\p{Zp}])/u;
+/** A run of ASCII, one character of UTF-8, or in the group a byte that is neither. */
+const UNIT = /[^\x80-\xff]+|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|([^])/g;
+const HIDDEN = /((?! )[\p{Cc}\p{Cf}\p{Z}]|^ | $)/u;
 const HIDDEN_IN_LINES = /((?![\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}])/u;
 
 /** @typedef {{ text: string, isEscape: boolean }} Piece */
@@ -26,8 +26,8 @@ export function pieces(bytes, hasLines = false) {
     if (last?.isEscape === isEscape) last.text += text;
     else if (text) all.push({ text, isEscape });
   };
-  for (const unit of toText(bytes) === undefined ? (bytes.match(UNIT) ?? []) : [bytes]) {
-    const text = toText(unit);
+  for (const [unit, stray] of toText(bytes) === undefined ? bytes.matchAll(UNIT) : [[bytes]]) {
+    const text = stray ? undefined : toText(unit);
     if (text === undefined) add(escaped(unit), true);
     text?.split(hasLines ? HIDDEN_IN_LINES : HIDDEN)
       .forEach((part, i) => (i % 2 ? add(escaped(fromText(part)), true) : add(part, false)));

@@ -37,7 +37,7 @@ export async function watch(prefix, first, listener, signal) {
       if (signal.aborted) return;
       if (document.hidden) continue;
       if (hasCode(error, 'compacted') || hasCode(error, 'event_too_large')) {
-        next = hasCode(error, 'compacted') ? await oldestAfter(prefix, next, signal) : undefined;
+        next = hasCode(error, 'compacted') ? await oldestAfter(next, signal) : undefined;
         listener.onGap();
         continue;
       }
@@ -47,22 +47,18 @@ export async function watch(prefix, first, listener, signal) {
   }
 }
 
-/**
- * Returns the revisions that a watch can begin with; 1 without an answer. The history of any readable key tells them, also
- * if a proxy hides the status of the cluster.
- * @param {Bytes} prefix @param {AbortSignal} signal
- */
-export async function revisions(prefix, signal) {
-  const page = await get('history', { key_base64: btoa(`${prefix}\0`), limit: 1, consistency: 'stale' }, signal).catch(() => ({}));
-  return { oldest: Number(page.compact_revision ?? 0) + 1, newest: Number(page.revision ?? 1) };
+/** Returns the revisions that a watch can begin with; 1 without an answer. @param {AbortSignal} signal */
+export async function revisions(signal) {
+  const now = await get('revision', { at: '-0s', consistency: 'stale' }, signal).catch(() => ({}));
+  return { oldest: Number(now.compact_revision ?? 0) + 1, newest: Number(now.revision ?? 1) };
 }
 
 /**
  * Returns where the history begins now, or undefined to continue with the next change.
- * @param {Bytes} prefix @param {number | undefined} compacted @param {AbortSignal} signal @returns {Promise<number | undefined>}
+ * @param {number | undefined} compacted @param {AbortSignal} signal @returns {Promise<number | undefined>}
  */
-async function oldestAfter(prefix, compacted, signal) {
-  const { oldest } = await revisions(prefix, signal);
+async function oldestAfter(compacted, signal) {
+  const { oldest } = await revisions(signal);
   return compacted !== undefined && oldest > compacted ? oldest : undefined;
 }
 

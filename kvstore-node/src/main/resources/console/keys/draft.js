@@ -11,7 +11,11 @@ import { lineDiff } from '../values/line-diff.js';
  * @property {Entry | null} base the version that the user began with
  * @property {string} text without a byte order mark, and with line feeds, because a text field has no other line endings
  * @property {boolean} isBinary only then is `\xNN` a byte
+ * @property {boolean} [needsFile] whether the value is too large for a text field, and so has no text
  */
+
+/** A browser needs very long to lay out more escapes than these in a text field. */
+export const MAX_BINARY_BYTES = 64 * 1024;
 
 const BOM = '\xef\xbb\xbf';
 const LINE_ENDING = /\r\n|\r|\n/g;
@@ -26,9 +30,9 @@ const withoutBom = (value) => (value.startsWith(BOM) ? value.slice(BOM.length) :
 export function draftOf(base) {
   const value = base?.value ?? '';
   const text = toText(withoutBom(value));
-  return text === undefined || NOT_IN_TEXT.test(text.replaceAll('\x1b[', ''))
-    ? { base, isBinary: true, text: typed(value, true) }
-    : { base, isBinary: false, text: text.replace(LINE_ENDING, '\n') };
+  if (text !== undefined && !NOT_IN_TEXT.test(text.replaceAll('\x1b[', ''))) return { base, isBinary: false, text: text.replace(LINE_ENDING, '\n') };
+  const needsFile = value.length > MAX_BINARY_BYTES;
+  return { base, isBinary: true, needsFile, text: needsFile ? '' : typed(value, true) };
 }
 
 /** @param {Draft} draft @returns {Bytes} */
@@ -46,7 +50,7 @@ function withEndingsOf(old, lines) {
   const parts = [];
   let passed = 0;
   let replaced = 0;
-  for (const { sign, text } of lineDiff(old.split(LINE_ENDING), lines)) {
+  for (const { sign, text } of lineDiff(old.split(LINE_ENDING), lines).lines) {
     if (sign !== '+') passed++;
     if (sign === '-') continue;
     replaced = sign === '+' ? Math.min(replaced + 1, passed) : passed;

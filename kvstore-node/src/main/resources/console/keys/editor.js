@@ -6,10 +6,11 @@ import { may, ofKey } from '../core/session.js';
 import { MAX_BYTES } from '../core/store.js';
 import { formatOf, indented, isJson } from '../values/formats.js';
 import { highlighted } from '../values/highlight.js';
-import { isSecret, mask } from '../values/mask.js';
+import { hider, isSecret, mask } from '../values/mask.js';
+import { ask } from '../widgets/dialog.js';
 import { Element } from '../widgets/element.js';
 import { failure, notice } from '../widgets/states.js';
-import { draftOf, drafts, valueOf } from './draft.js';
+import { MAX_BINARY_BYTES, draftOf, drafts, valueOf } from './draft.js';
 import { save } from './save.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Entry } from '../core/store.js' */
@@ -25,6 +26,7 @@ class Editor extends Element {
   /** What the text field begins with. Setting it again at each key would be slow for a large value. */
   #firstText = '';
   #hasInvisible = false;
+  #wasHidden = false;
 
   constructor() {
     super();
@@ -42,7 +44,8 @@ class Editor extends Element {
     this.#draft = drafts.get(this.key) ?? draftOf(this.entry);
     this.#firstText = this.#draft.text;
     this.#hasInvisible = pieces(fromText(this.#firstText), true).some(({ isEscape }) => isEscape);
-    this.isRevealed = !this.#hasSecret;
+    this.#wasHidden = this.#hasSecret;
+    this.isRevealed = !this.#wasHidden;
   }
 
   get #hasSecret() {
@@ -66,23 +69,25 @@ class Editor extends Element {
 
   render() {
     if (!this.isRevealed) return mask(() => (this.isRevealed = true));
-    const { base, isBinary } = this.#draft;
+    const { base, isBinary, needsFile } = this.#draft;
     const isOutdated = this.#maySave && base?.mod_revision !== this.entry?.mod_revision;
     return html`
       ${isOutdated ? notice('warning', 'This key has changed since you began. You will see both changes before you save.') : nothing}
       ${this.#maySave ? nothing : notice('warning', 'None of your roles may change this key, so you cannot save this edit. It stays until you discard it.')}
-      ${isBinary ? notice('info', html`This value is binary, so <code>\\xNN</code> stands for one byte. Write a backslash as <code>\\x5c</code>.`) : nothing}
+      ${needsFile ? notice('info', `This value is binary and larger than ${size(MAX_BINARY_BYTES)}, so only a file can replace it. The tab Value has its download.`) : nothing}
+      ${isBinary && !needsFile ? notice('info', html`This value is binary, so <code>\\xNN</code> stands for one byte. Write a backslash as <code>\\x5c</code>.`) : nothing}
       ${this.#hasInvisible ? notice('info', 'This text has invisible characters. The review shows them in the lines that you change.') : nothing}
-      <div class="editing">
+      ${this.#wasHidden ? hider(() => this.#hide()) : nothing}
+      ${needsFile ? nothing : html`<div class="editing">
         ${this.#colors()}
         <textarea class="code" aria-label="Value" dir="ltr" spellcheck="false" .value=${this.#firstText}
           @input=${this.#onInput} @keydown=${this.#onKey} @scroll=${this.#align}></textarea>
-      </div>
+      </div>`}
       ${failure(this.error)}
       <div class="toolbar">
         <div class="buttons">
-          <button class="primary" title="Ctrl+Enter" ?disabled=${!this.#maySave} @click=${this.#review}>Review and save…</button>
-          <button @click=${this.#finish}>Discard</button>
+          ${needsFile ? nothing : html`<button class="primary" title="Ctrl+Enter" ?disabled=${!this.#maySave} @click=${this.#review}>Review and save…</button>`}
+          <button @click=${this.#discard}>Discard</button>
         </div>
         <div class="buttons">
           ${/^\s*[[{]/.test(this.#firstText) ? html`<button class="plain" @click=${this.#indent}>Indent JSON</button>` : nothing}
@@ -90,6 +95,11 @@ class Editor extends Element {
         </div>
         <input type="file" hidden @change=${this.#upload}>
       </div>`;
+  }
+
+  #hide() {
+    this.#firstText = this.#draft.text; // for the next text field
+    this.isRevealed = false;
   }
 
   /** A text field has only one color, so a colored copy lies behind it. */
@@ -152,6 +162,17 @@ class Editor extends Element {
   /** @param {Bytes} value @param {string} [warning] */
   async #save(value, warning) {
     if (await save(this.key, this.#draft.base, value, { isRevealed: this.#hasSecret, warning })) this.#finish();
+  }
+
+  async #discard() {
+    const isUnchanged = this.#draft.text === draftOf(this.#draft.base).text;
+    const mayEnd = isUnchanged || await ask({
+      title: 'Discard your edit?',
+      body: () => html`<p>It is not saved, so you cannot get it back.</p>`,
+      action: () => 'Discard',
+      isDangerous: true,
+    });
+    if (mayEnd) this.#finish();
   }
 
   #finish() {

@@ -16,6 +16,9 @@ import './tree.js';
 
 /** Parameters: `prefix`, the root of the tree; `q` and `in` for a search; the selected `key` and its `tab`, or a `folder`. */
 class KeysPage extends Page {
+  /** Counts submissions, so that the same search can be made again. */
+  #attempt = 0;
+
   render() {
     const { prefix = '', q, in: where, key, folder } = this.params;
     return html`
@@ -26,7 +29,7 @@ class KeysPage extends Page {
       <div class="split ${key === undefined ? '' : 'has-key'}">
         <section class="card browser" aria-label="Find a key">
           ${this.#searchForm()} ${prefix ? breadcrumbs('keys', prefix) : nothing}
-          ${q ? keyed(link('', { prefix, q, where }), html`<kv-search .params=${this.params}></kv-search>`)
+          ${q ? keyed(link('', { prefix, q, where, attempt: this.#attempt }), html`<kv-search .params=${this.params}></kv-search>`)
             : keyed(prefix, html`<kv-tree .root=${prefix} .key=${key} .folder=${folder}></kv-tree>`)}
         </section>
         <section class="card detail" aria-label="Selection">${this.#selection()}</section>
@@ -44,8 +47,11 @@ class KeysPage extends Page {
     const { prefix, q = '', in: where } = this.params;
     /** @param {Record<string, string>} fields */
     const search = ({ text, mode }) => {
+      const before = location.hash;
       if (mode === 'prefix') go('keys', { prefix: fromTyped(text) || undefined });
       else go('keys', { prefix, q: fromTyped(text) || undefined, in: mode === 'both' ? mode : undefined });
+      this.#attempt++;
+      if (location.hash === before) this.requestUpdate(); // otherwise the shell renders it
     };
     /** @param {Event} event */
     const cleared = ({ target }) => target instanceof HTMLInputElement && !target.value && q && go('keys', { prefix });

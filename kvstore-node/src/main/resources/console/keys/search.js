@@ -7,7 +7,7 @@ import { link } from '../core/route.js';
 import { read } from '../core/store.js';
 import { isSecret } from '../values/mask.js';
 import { Page } from '../widgets/element.js';
-import { keyName } from '../widgets/names.js';
+import { excerpt, keyName } from '../widgets/names.js';
 import { empty, failure } from '../widgets/states.js';
 /** @import { Bytes } from '../core/bytes.js' */
 
@@ -24,12 +24,12 @@ const REPLACEMENT = fromText('\ufffd');
  */
 async function resultOf(match, revision, signal) {
   const key = field(match, 'key') ?? '';
-  const excerpt = field(match, 'excerpt');
-  if (excerpt === undefined) return { key };
-  const isWhole = excerpt.length === match.size && !excerpt.includes(REPLACEMENT);
-  const value = isWhole ? excerpt : (await read(key, { revision, signal }).catch(() => null))?.value;
+  const part = field(match, 'excerpt');
+  if (part === undefined) return { key };
+  const isWhole = part.length === match.size && !part.includes(REPLACEMENT);
+  const value = isWhole ? part : (await read(key, { revision, signal }).catch(() => null))?.value;
   if (value === undefined) return { key, place: 'in the value' };
-  return { key, place: isSecret(key, value) ? 'in a secret' : keyName(excerpt.replace(/[ \t\r\n]+/g, ' ')) };
+  return { key, place: isSecret(key, value) ? 'in a secret' : excerpt(part) };
 }
 
 /** The keys that match the parameter `q`. The node scans in bounded steps, and this asks for one after the other. */
@@ -78,10 +78,13 @@ class Search extends Page {
 
   render() {
     const isComplete = !this.#isSearching && !this.#cursor && !this.#error;
-    const hint = this.params.in ? 'No key or value contains this text.' : 'No key contains this text. You can search in the values too.';
-    return html`<div class="viewport results">
+    const { prefix, in: where } = this.params;
+    const hint = `No key ${where ? 'or value ' : ''}${prefix ? 'below this prefix ' : ''}contains this text.${where ? '' : ' You can search in the values too.'}`;
+    return html`${prefix ? html`<p class="muted" id="scope">This searches only below ${keyName(prefix)}.
+        <a href=${link('keys', { ...this.params, prefix: undefined })}>Search all keys</a></p>` : nothing}
+      <div class="viewport results">
         ${this.#results.map(({ key, place }) => html`<a href=${link('keys', { ...this.params, key, tab: undefined })} aria-current=${key === this.params.key}>
-          ${keyName(key)} ${place ? html`<span class="muted cut">${place}</span>` : nothing}
+          ${keyName(key)} ${place ? html`<span class="muted">${place}</span>` : nothing}
         </a>`)}
         ${isComplete && this.#results.length === 0 ? empty('Nothing found', hint) : failure(this.#error)}
       </div>

@@ -34,13 +34,12 @@ const PAGES = [
 
 const HEALTH = { ok: 'Healthy', degraded: 'Degraded', unavailable: 'Unavailable' };
 
+/** A request to a node that hangs fails only much later. After this time, the last status no longer counts as current. */
+const LATE_MILLIS = 5000;
+
 class App extends Element {
-  #poll = new Poll(this, async (signal) => {
-    await identify(signal);
-    this.requestUpdate();
-    if (session.me) await loadStatus(signal);
-    return true;
-  }, 1500, true);
+  #poll = new Poll(this, (signal) => this.#load(signal), 1500, true);
+  #isLate = false;
 
   /** After each loss of access, the page starts again without what it has loaded. */
   #losses = 0;
@@ -53,6 +52,27 @@ class App extends Element {
       this.#losses++;
       cluster.status = undefined;
     });
+  }
+
+  /** @param {AbortSignal} signal */
+  async #load(signal) {
+    const timer = setTimeout(() => {
+      this.#isLate = true;
+      this.requestUpdate();
+    }, LATE_MILLIS);
+    try {
+      await identify(signal);
+      this.requestUpdate();
+      if (session.me) await loadStatus(signal);
+      return true;
+    } finally {
+      clearTimeout(timer);
+      if (!signal.aborted) this.#isLate = false;
+    }
+  }
+
+  get #isSilent() {
+    return this.#isLate || hasCode(this.#poll.error, 'unreachable');
   }
 
   /** A slash moves to the search field of the page. @param {KeyboardEvent} event */
@@ -82,15 +102,15 @@ class App extends Element {
         </nav>
         ${this.#footer()}
       </aside>
-      <main tabindex="-1" class=${this.#poll.error ? 'outdated' : ''}>
+      <main tabindex="-1" class=${this.#isSilent || this.#poll.error ? 'outdated' : ''}>
         ${this.#banner(route.page)}
         ${page ? keyed(this.#losses, page.view(route.params)) : empty('There is no such page', 'Choose one from the navigation.')}
       </main>`;
   }
 
   #footer() {
-    const health = this.#poll.error || cluster.error ? undefined : cluster.status?.health;
-    const unknown = cluster.error && !this.#poll.error ? 'Status unknown' : 'Connecting…';
+    const health = this.#isSilent || this.#poll.error || cluster.error ? undefined : cluster.status?.health;
+    const unknown = this.#isSilent ? 'No answer' : cluster.error || this.#poll.error ? 'Status unknown' : 'Connecting…';
     const user = session.me?.user;
     return html`<footer>
       <a id="health" href=${link('cluster')}><span class="dot ${health ?? ''}"></span>${health ? (isFull() ? 'Full' : HEALTH[health]) : unknown}</a>
@@ -104,8 +124,8 @@ class App extends Element {
   /** @param {string} page */
   #banner(page) {
     const status = cluster.status;
-    if (this.#poll.error && !hasCode(this.#poll.error, 'unreachable')) return failure(this.#poll.error);
-    if (this.#poll.error) {
+    if (this.#poll.error && !this.#isSilent) return failure(this.#poll.error);
+    if (this.#isSilent) {
       const others = status?.members.filter((member) => member.member_id !== status.collected_by && member.reachable) ?? [];
       const links = others.map((member) => html` <a href="${location.protocol}//${member.http_address}/ui/${location.hash}">${name(member.name)}</a>`);
       return notice('warning', html`<strong>This node does not answer. Reconnecting…</strong>

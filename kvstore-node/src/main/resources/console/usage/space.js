@@ -1,6 +1,6 @@
-// What takes the disk space of the members: current data, history and log.
+// What takes the disk space of the members: current data, history, log, and dead space.
 import { html, nothing } from 'lit';
-import { send } from '../core/api.js';
+import { hasCode, send } from '../core/api.js';
 import { cluster, lacksUndoHistory } from '../core/cluster.js';
 import { size } from '../core/format.js';
 import { session } from '../core/session.js';
@@ -22,8 +22,13 @@ function compact() {
     action: () => 'Compact',
     isDangerous: true,
     run: async () => {
-      await send('POST', 'admin/compactions', { json: { revision } });
-      toast('Compacted. The members free the space in the background, usually within a minute.');
+      try {
+        await send('POST', 'admin/compactions', { json: { revision } });
+        toast('Compacted. The old versions are now dead space.');
+      } catch (error) {
+        if (!hasCode(error, 'compacted')) throw error;
+        toast(`The history is already compacted up to revision ${revision}.`);
+      }
     },
   });
 }
@@ -34,11 +39,14 @@ export function spaceCard() {
   if (rows.length === 0) return nothing;
   /** @param {string} bytes @param {number} used */
   const share = (bytes, used) => html`<span class="gauge">${bar(Number(bytes), used)}${size(bytes)}</span>`;
-  return card('space', 'Disk space', table(rows, [
+  return card('space', 'Disk space', html`${table(rows, [
     ['Member', (row) => name(row.member)],
     ['Current data', (row) => share(row.data_bytes, row.used)],
     ['History', (row) => share(row.history_bytes, row.used)],
     ['Log', (row) => share(row.log_bytes, row.used)],
+    ['Dead space', (row) => share(row.dead_bytes, row.used)],
     ['Used', (row) => size(row.used), 'number'],
-  ]), session.me?.administrator ? html`<button class="plain" @click=${compact}>Compact the history…</button>` : nothing);
+  ])}<p class="muted">Dead space holds nothing that can be read. A member frees it when that is worth the writes, or when
+    the member is full.</p>`,
+  session.me?.administrator ? html`<button class="plain" @click=${compact}>Compact the history…</button>` : nothing);
 }

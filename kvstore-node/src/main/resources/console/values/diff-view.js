@@ -3,11 +3,11 @@ import { fromText } from '../core/bytes.js';
 import { plural } from '../core/format.js';
 import { Element } from '../widgets/element.js';
 import { visible } from '../widgets/names.js';
-import { failure, loading } from '../widgets/states.js';
+import { failure, loading, notice } from '../widgets/states.js';
 import { Decoded, isBinaryObject } from './decoded.js';
 import { formatOf, hexDump, readable } from './formats.js';
 import { lineDiff } from './line-diff.js';
-import { isSecret, mask } from './mask.js';
+import { hider, isSecret, mask } from './mask.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Item } from './decoded.js' */
 /** @import { Line } from './line-diff.js' */
@@ -53,6 +53,7 @@ class DiffView extends Element {
   #compared;
   /** Whether the rows are from the YAML of Kubernetes objects. */
   #isYaml = false;
+  #isCoarse = false;
 
   constructor() {
     super();
@@ -78,7 +79,9 @@ class DiffView extends Element {
     const yaml = values.map((value, i) => value && fromText(items.at(-i)?.yaml?.slice(0, -1) ?? ''));
     this.#isYaml = items.length > 0 && items.every((item) => item.yaml) && yaml[0] !== yaml[1];
     const [a, b] = (this.#isYaml ? yaml : comparable(values)).map(linesOf);
-    this.#rows = folded(lineDiff(a, b));
+    const { lines, isCoarse } = lineDiff(a, b);
+    this.#rows = folded(lines);
+    this.#isCoarse = isCoarse;
   }
 
   render() {
@@ -89,13 +92,15 @@ class DiffView extends Element {
     const isHidden = !this.isRevealed
       && ((withholds && !this.#isYaml) || values.some((value, i) => isSecret(this.key, value, this.#isYaml ? items[i] : undefined)));
     return html`${failure(error)} ${isHidden || withholds ? mask(() => (this.isRevealed = true)) : nothing}
+      ${this.isRevealed ? hider(() => (this.isRevealed = false)) : nothing}
       ${isHidden ? nothing : this.#lines()}`;
   }
 
   #lines() {
     if (this.old === this.new) return html`<p class="muted">The value is the same.</p>`;
     const rest = this.#rows.length - this.limit;
-    return html`<div class="code diff" tabindex="0" role="group" aria-label="Difference">
+    return html`${this.#isCoarse ? notice('info', 'Too many lines differ to compare them one by one, so all lines from the first to the last difference are shown as replaced.') : nothing}
+    <div class="code diff" tabindex="0" role="group" aria-label="Difference">
       ${this.#rows.slice(0, this.limit).map((row) => {
         if (typeof row === 'number') return html`<div class="fold">${plural(row, 'unchanged line')}</div>`;
         if (row.sign === ' ') return html`<div>${visible(row.text, true)}</div>`;

@@ -34,3 +34,6 @@ export const mask = (reveal) => html`<div class="mask">
   ${icon('lock')} <span>This is a secret. Its value is hidden.</span>
   <button type="button" @click=${reveal}>Reveal</button>
 </div>`;
+
+/** Stands beside a secret that was revealed. @param {() => void} hide */
+export const hider = (hide) => html`<button type="button" class="plain" @click=${hide}>${icon('lock')}Hide the secret</button>`;

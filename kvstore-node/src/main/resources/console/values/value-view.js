@@ -9,7 +9,7 @@ import { toast } from '../widgets/toast.js';
 import { Decoded } from './decoded.js';
 import { formatOf, hasCrlf, hexDump, readable } from './formats.js';
 import { highlighted } from './highlight.js';
-import { isSecret, mask } from './mask.js';
+import { hider, isSecret, mask } from './mask.js';
 /** @import { Bytes } from '../core/bytes.js' */
 /** @import { Item } from './decoded.js' */
 
@@ -54,6 +54,7 @@ class ValueView extends Element {
     const isHidden = !this.isRevealed && isSecret(this.key, this.value, item);
     return html`${title(item)} ${failure(this.#decoded.error)}
       ${isHidden || item.hidden ? mask(() => (this.isRevealed = true)) : nothing}
+      ${this.isRevealed ? hider(() => (this.isRevealed = false)) : nothing}
       ${isHidden ? nothing : this.#content(item)}`;
   }
 

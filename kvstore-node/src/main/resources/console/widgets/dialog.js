@@ -39,16 +39,20 @@ export async function ask({ title, body, action, run, isComplete, isDangerous, i
     isBusy = true;
     error = undefined;
     show();
+    const ended = new AbortController();
+    // An action can take many requests, and leaving would stop it halfway.
+    addEventListener('beforeunload', (event) => event.preventDefault(), { signal: ended.signal });
     try {
       isDone = (await run?.(fields)) !== STAY;
     } catch (failed) {
       error = failed;
     }
+    ended.abort();
     isBusy = false;
     refreshAll();
     if (isDone) dialog.close();
     else if (dialog.open) show();
-    else toast(failure(error ?? 'The action was not completed.'));
+    else toast(failure(error ?? 'The action was not completed.'), { stays: true });
   }
 
   function show() {

@@ -15,6 +15,9 @@ export function visible(bytes, hasLines) {
 /** A key or a prefix. Its direction cannot affect the text around it. @param {Bytes} bytes */
 export const keyName = (bytes) => html`<bdi class="key" dir="ltr">${visible(bytes)}</bdi>`;
 
+/** A part of a value, on one line. @param {Bytes} bytes */
+export const excerpt = (bytes) => keyName(bytes.replace(/[ \t\r\n]+/g, ' ').replace(/^ | $/g, ''));
+
 /** @param {string} text */
 export const name = (text) => html`<bdi>${visible(fromText(text))}</bdi>`;
 

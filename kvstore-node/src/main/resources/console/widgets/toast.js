@@ -10,9 +10,12 @@ const hide = () => render(undefined, place);
 
 onLossOfAccess(hide);
 
-/** Shows a short message about a completed action, instead of the previous one. @param {unknown} content */
-export function toast(content) {
+/**
+ * Shows a short message about an action, instead of the previous one.
+ * @param {unknown} content @param {{ stays?: boolean }} [options] it stays until it is dismissed if the user may be away
+ */
+export function toast(content, { stays } = {}) {
   render(html`<div class="toast"><span>${content}</span><button class="plain" aria-label="Dismiss" @click=${hide}>${icon('close')}</button></div>`, place);
   clearTimeout(timer);
-  timer = setTimeout(hide, MILLIS);
+  if (!stays) timer = setTimeout(hide, MILLIS);
 }

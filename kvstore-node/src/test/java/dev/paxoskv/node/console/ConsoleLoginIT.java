@@ -119,6 +119,7 @@ class ConsoleLoginIT extends ConsoleTestBase {
         confirm("Create");
         browser.awaitText("#users tbody tr:first-child", "aaron");
         browser.click("#users button", "Grant a role");
+        browser.click("dialog option", "<i>audit</i>");
         confirm("Grant");
 
         browser.click("aside button", "Log out");
@@ -126,6 +127,20 @@ class ConsoleLoginIT extends ConsoleTestBase {
         browser.click("aside a", "Keys");
         browser.awaitText(ROW, "hidden/");
         assertThat(browser.text("main")).doesNotContain("app/", "New key");
+    }
+
+    @Test
+    void namesTheUserWhoHoldsALock() {
+        Api alice = api.loggedIn("alice", "wonder");
+        alice.send("POST", "leases", "{\"ttl\":3600,\"id\":\"f1\"}");
+        alice.send("POST", "locks/app%2Fjob", "{\"lease\":\"f1\"}");
+        open("leases");
+        logIn("root", "secret");
+
+        browser.awaitText("#locks td.wide", "alice");
+
+        assertThat(browser.text("#locks td.wide")).doesNotContain("f1");
+        alice.send("DELETE", "leases/f1", "");
     }
 
     @Test

@@ -255,7 +255,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         api.send("POST", "leases", "{\"ttl\":3600,\"id\":\"e5\"}");
         api.send("POST", "locks/secrets%2Fjob", "{\"lease\":\"e5\",\"value\":\"swordfish\"}");
         open("leases");
-        browser.awaitText("#locks", "secrets/job/e5");
+        browser.awaitText("#locks", "a hidden value");
         assertThat(browser.text("main")).doesNotContain("swordfish");
         api.send("DELETE", "leases/e5", "");
 

@@ -283,6 +283,7 @@ class ConsoleWritesIT extends ConsoleTestBase {
         assertThat(browser.evaluate("return document.querySelector('textarea').value"))
                 .isEqualTo("mine");
         browser.click("button", "Discard");
+        confirm("Discard");
     }
 
     @Test
