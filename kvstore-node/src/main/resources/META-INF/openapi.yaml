@@ -1103,6 +1103,10 @@ paths:
                     description: >-
                       The user who made the revision. It is missing if the author is unknown, or if the client may not see
                       this user.
+                  user_hidden:
+                    type: boolean
+                    description: >-
+                      `true` if the client may not see the user who made the revision. Otherwise it is missing.
                   lease_expired:
                     type: boolean
                     description: >-
@@ -4640,6 +4644,10 @@ components:
           description: >-
             The user who made the revision. It is missing if the author is unknown, or if the client may not see
             this user.
+        user_hidden:
+          type: boolean
+          description: >-
+            `true` if the client may not see the user who made the revision. Otherwise it is missing.
         lease_expired:
           type: boolean
           description: >-
@@ -4688,6 +4696,10 @@ components:
                 description: >-
                   The user who made the revision. It is missing if the author is unknown, or if the client may not see
                   this user.
+              user_hidden:
+                type: boolean
+                description: >-
+                  `true` if the client may not see the user who made the revision. Otherwise it is missing.
               lease_expired:
                 type: boolean
                 description: >-
@@ -4813,6 +4825,10 @@ components:
                 description: >-
                   The user who made the revision. It is missing if the author is unknown, or if the client may not see
                   this user.
+              user_hidden:
+                type: boolean
+                description: >-
+                  `true` if the client may not see the user who made the revision. Otherwise it is missing.
               lease_expired:
                 type: boolean
                 description: >-

@@ -172,10 +172,10 @@ public final class Authorization {
         require(user -> sees(user, name));
     }
 
-    /** Returns an author, or the unknown one for a user who must not be seen. */
+    /** Returns an author, or the hidden one for a user who must not be seen. */
     public Author visible(Author author) {
         String name = author.user();
-        return name == null || check(user -> sees(user, name)) == null ? author : Author.UNKNOWN;
+        return name == null || check(user -> sees(user, name)) == null ? author : Author.HIDDEN;
     }
 
     private static boolean sees(UserRights user, String name) {

@@ -104,8 +104,8 @@ class RevisionAuthorsTest {
                 .isEqualTo("bob");
         assertThat(view().as(Principal.ofCertificate("alice")).authorOf(2).user())
                 .isEqualTo("alice");
-        assertThat(view().as(Principal.ofCertificate("alice")).authorOf(3)).isEqualTo(Author.UNKNOWN);
-        assertThat(view().as(Principal.ANONYMOUS).authorOf(2)).isEqualTo(Author.UNKNOWN);
+        assertThat(view().as(Principal.ofCertificate("alice")).authorOf(3)).isEqualTo(Author.HIDDEN);
+        assertThat(view().as(Principal.ANONYMOUS).authorOf(2)).isEqualTo(Author.HIDDEN);
     }
 
     @Test

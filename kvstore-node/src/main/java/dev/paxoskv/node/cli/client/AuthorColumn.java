@@ -22,7 +22,10 @@ public final class AuthorColumn {
         return wanted == null ? isUseful && Output.isOnTerminal() : wanted;
     }
 
-    public static String of(@Nullable String user, @Nullable Boolean leaseExpired) {
-        return user != null ? OneLine.of(user) : Objects.equals(leaseExpired, true) ? "\\expired" : UNKNOWN;
+    public static String of(@Nullable String user, @Nullable Boolean leaseExpired, @Nullable Boolean isHidden) {
+        if (user != null) {
+            return OneLine.of(user);
+        }
+        return Objects.equals(isHidden, true) ? "\\hidden" : Objects.equals(leaseExpired, true) ? "\\expired" : UNKNOWN;
     }
 }

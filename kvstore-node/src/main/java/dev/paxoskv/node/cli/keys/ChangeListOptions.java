@@ -114,7 +114,7 @@ final class ChangeListOptions {
     }
 
     private static String authorOf(RevisionInfo origin) {
-        return AuthorColumn.of(origin.user(), origin.leaseExpired());
+        return AuthorColumn.of(origin.user(), origin.leaseExpired(), origin.userHidden());
     }
 
     private static Tally sum(Tally earlier, Tally later) {

@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
 
                 On a terminal, each line starts with the time of its revision, or with '-' if the time is unknown. \
                 If any author is known, a terminal also shows the authors, before the revision. An author is a user, \
-                '\\expired' if a lease expired, or '\\unknown'. A user whom you may not see also appears as \
-                '\\unknown'. JSON and YAML have the fields 'time', 'user' and 'lease_expired'.
+                '\\expired' if a lease expired, '\\hidden' for a user whom you may not see, or '\\unknown'. \
+                JSON and YAML have the fields 'time', 'user', 'user_hidden' and 'lease_expired'.
 
                 With --prefix, a point or an author, the command lists changes, the oldest first. Each line has the \
                 time, the author, the revision, 'put' or 'delete', and the key. It fails if a part of the period is \
@@ -118,7 +118,7 @@ public final class HistoryCommand extends ClientCommand {
                     .with("cursor", cursor);
             Received<HistoryPage> page = Received.of(client.send(call), HistoryPage.class);
             showsAuthors |= authors.isShown(
-                    page.value().items().stream().anyMatch(each -> each.user() != null || each.leaseExpired()));
+                    page.value().items().stream().anyMatch(each -> each.user() != null || each.leaseExpired() || each.userHidden()));
             for (Received<HistoryPage.Version> version : page.each(HistoryPage::items)) {
                 print(version.value(), version.json());
                 left--;
@@ -166,7 +166,7 @@ public final class HistoryCommand extends ClientCommand {
                         .substring(1)
                 : Long.toString(version.modRevision());
         return time.of(version.time())
-                + (showsAuthors ? AuthorColumn.of(version.user(), version.leaseExpired()) + "\t" : "")
+                + (showsAuthors ? AuthorColumn.of(version.user(), version.leaseExpired(), version.userHidden()) + "\t" : "")
                 + revisions;
     }
 }

@@ -38,7 +38,7 @@ final class OriginColumns {
     }
 
     private static String authorOf(Origin origin) {
-        return AuthorColumn.of(origin.author().user(), origin.author().leaseExpired());
+        return AuthorColumn.of(origin.author().user(), origin.author().leaseExpired(), origin.author().isHidden());
     }
 
     private static @Nullable Instant timeOf(Origin origin) {

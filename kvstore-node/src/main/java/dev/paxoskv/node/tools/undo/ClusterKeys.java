@@ -98,11 +98,11 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
     private static Origin origin(@Nullable RevisionInfo known) {
         return known == null
                 ? Origin.UNKNOWN
-                : origin(known.revision(), known.time(), known.user(), Objects.equals(known.leaseExpired(), true));
+                : origin(known.revision(), known.time(), new Author(known.user(), Objects.equals(known.leaseExpired(), true), Objects.equals(known.userHidden(), true)));
     }
 
-    private static Origin origin(long revision, @Nullable Instant time, @Nullable String user, boolean leaseExpired) {
-        return new Origin(revision, time == null ? 0 : time.toEpochMilli(), new Author(user, leaseExpired));
+    private static Origin origin(long revision, @Nullable Instant time, Author author) {
+        return new Origin(revision, time == null ? 0 : time.toEpochMilli(), author);
     }
 
     /** Returns the change that made the newer state of a key, as far as it is known. For a missing key, that is its last deletion. */
@@ -114,7 +114,7 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
         return lookUp(call, HistoryPage.class)
                 .flatMap(page -> page.items().stream().findFirst())
                 .filter(last -> now == null ? last.deleted() : last.modRevision() == now.modRevision())
-                .map(last -> origin(last.modRevision(), last.time(), last.user(), last.leaseExpired()))
+                .map(last -> origin(last.modRevision(), last.time(), new Author(last.user(), last.leaseExpired(), last.userHidden())))
                 .orElse(Origin.UNKNOWN);
     }
 

@@ -31,6 +31,7 @@ public record HistoryPage(
      * @param user who made the change; null if the store does not know it, or the client may not
      * @param leaseExpired whether the store knows that the expiry of a lease deleted the key
      * @param erased whether the value is erased, and therefore empty here
+     * @param userHidden whether the client may not see the user who made the change
      */
     public record Version(
             Bytes value,
@@ -42,7 +43,23 @@ public record HistoryPage(
             @Nullable Instant time,
             @Nullable String user,
             boolean leaseExpired,
-            boolean erased) {
+            boolean erased,
+            boolean userHidden) {
+
+        /** Creates a version whose user is not hidden. */
+        public Version(
+                Bytes value,
+                long createRevision,
+                long modRevision,
+                long version,
+                @Nullable String lease,
+                boolean deleted,
+                @Nullable Instant time,
+                @Nullable String user,
+                boolean leaseExpired,
+                boolean erased) {
+            this(value, createRevision, modRevision, version, lease, deleted, time, user, leaseExpired, erased, false);
+        }
 
         /** Creates a version that is not erased. */
         public Version(

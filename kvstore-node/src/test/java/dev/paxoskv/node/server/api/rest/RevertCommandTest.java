@@ -235,7 +235,10 @@ class RevertCommandTest extends HttpTestBase {
         String history = "history app/c --authors --password-file - --user ";
         assertThat(answering("secret\n", history + "root").text())
                 .isEqualTo("root\t9\t4\nalice\t8\t\\deleted\n\\unknown\t6\t3\n");
-        assertThat(answering("wonder\n", history + "alice").text()).startsWith("\\unknown\t9\t4\nalice\t8");
+        assertThat(answering("wonder\n", history + "alice").text())
+                .isEqualTo("\\hidden\t9\t4\nalice\t8\t\\deleted\n\\unknown\t6\t3\n");
+        assertThat(answering("wonder\n", "history --prefix app/ --since 8 --password-file - --user alice").text())
+                .endsWith("\t\\hidden\t9\tput\tapp/c\n");
     }
 
     @Test

@@ -92,6 +92,7 @@ public class ChangesResource {
                 origin.revision(),
                 PointsInTime.timeOf(origin),
                 author.user(),
-                author.leaseExpired() ? Boolean.TRUE : null);
+                author.leaseExpired() ? Boolean.TRUE : null,
+                author.isHidden() ? Boolean.TRUE : null);
     }
 }

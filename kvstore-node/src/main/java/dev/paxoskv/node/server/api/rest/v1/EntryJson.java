@@ -76,6 +76,9 @@ final class EntryJson {
         if (author.leaseExpired()) {
             json.writeBooleanField("lease_expired", true);
         }
+        if (author.isHidden()) {
+            json.writeBooleanField("user_hidden", true);
+        }
         json.writeEndObject();
     }
 

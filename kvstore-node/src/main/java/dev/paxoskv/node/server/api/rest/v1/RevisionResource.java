@@ -45,7 +45,8 @@ public class RevisionResource {
                                 point.revision(),
                                 point.time(),
                                 point.author().user(),
-                                point.author().leaseExpired() ? Boolean.TRUE : null),
+                                point.author().leaseExpired() ? Boolean.TRUE : null,
+                                point.author().isHidden() ? Boolean.TRUE : null),
                         point.compactRevision()));
     }
 
