@@ -38,6 +38,7 @@ import dev.paxoskv.node.cli.shell.CompleteCommand;
 import dev.paxoskv.node.cli.shell.CompletionCommand;
 import dev.paxoskv.node.cli.shell.ShellCommand;
 import dev.paxoskv.node.cli.snapshot.SnapshotCommand;
+import dev.paxoskv.node.cli.undo.ApplyCommand;
 import dev.paxoskv.node.cli.undo.DiffCommand;
 import dev.paxoskv.node.cli.undo.EraseHistoryCommand;
 import dev.paxoskv.node.cli.undo.RevertCommand;
@@ -69,7 +70,7 @@ final class Subcommands {
     private static final List<Task> TASKS = List.of(
             new Task(
                     "Read and write keys",
-                    List.of("put", "get", "del", "keys", "search", "watch", "txn", "export", "import")),
+                    List.of("put", "get", "del", "keys", "search", "watch", "txn", "export", "import", "apply")),
             new Task("View history and undo", List.of("history", "diff", "revert", "compact", "erase-history")),
             new Task("Coordinate programs", List.of("lease", "lock", "elect", "holders")),
             new Task("Check a cluster", List.of("status", "health", "diagnose", "top", "compare", "bench")),
@@ -132,6 +133,7 @@ final class Subcommands {
             case "compact" -> new CompactCommand(console);
             case "export" -> new ExportCommand(console);
             case "import" -> new ImportCommand(console);
+            case "apply" -> new ApplyCommand(console);
             case "diff" -> new DiffCommand(console);
             case "revert" -> new RevertCommand(console);
             case "erase-history" -> new EraseHistoryCommand(console);

@@ -146,6 +146,10 @@ final class PackageTable {
                             "statemachine")),
             // a client of a cluster: reads an export, and writes its keys
             entry("tools.imports", Set.of("platform.input", "tools.rest")),
+            // reads and writes the files of paxoskv apply
+            entry(
+                    "tools.desired",
+                    Set.of("platform.input", "tools.rest", "tools.imports", "data.kubernetes", "undo", "statemachine")),
             entry("apply", Set.of("paxos.model", "paxos.session", "statemachine")),
             entry("server.watch", Set.of("statemachine", "platform.memory")),
             entry(
@@ -430,6 +434,7 @@ final class PackageTable {
                             "tools.backup",
                             "tools.undo",
                             "tools.imports",
+                            "tools.desired",
                             "data.peer",
                             "tools.bench")));
 
@@ -462,6 +467,7 @@ final class PackageTable {
                             "tools.members",
                             "tools.backup",
                             "tools.undo",
+                            "tools.desired",
                             "tools.imports")),
             entry(
                     "dev.paxoskv.client.internal.wire.",

@@ -47,6 +47,7 @@ final class CommandsPage {
             entry("get", READ_AND_WRITE),
             entry("watch", "[Watch keys](../how-to/watch.md)"),
             entry("txn", "[Transactions](../how-to/transactions.md)"),
+            entry("apply", "[Apply configuration from git](../how-to/configuration-from-git.md)"),
             entry("history", REVISIONS + ", " + UNDO),
             entry("diff", UNDO),
             entry("revert", UNDO + ", [Undo a kubectl delete](../how-to/undo-kubectl-delete.md)"),

@@ -16,6 +16,11 @@ public record PlanSize(long steps, long bytes) {
 
     /** Whether the steps are written together. One step is never divided, whatever its size. */
     public boolean isOneTransaction() {
-        return steps <= 1 || (steps <= RequestSize.DEFAULT.operations() && bytes <= RequestSize.DEFAULT.bytes());
+        return fits(RequestSize.DEFAULT);
+    }
+
+    /** The same for other limits. */
+    public boolean fits(RequestSize limits) {
+        return steps <= 1 || (steps <= limits.operations() && bytes <= limits.bytes());
     }
 }

@@ -46,7 +46,7 @@ public record Step(byte[] key, byte @Nullable [] value, long seenRevision, boole
     }
 
     /** Whether a key is already what this step would make it. */
-    boolean isReachedBy(@Nullable KeyValue current) {
+    public boolean isReachedBy(@Nullable KeyValue current) {
         return current == null ? value == null : current.lease() == 0 && Arrays.equals(value, current.value());
     }
 

@@ -17,6 +17,11 @@ public final class AuthorColumn {
             description = "Show who made each change (default: on a terminal, if that is known).")
     private @Nullable Boolean wanted;
 
+    /** Shows the column also without a terminal, unless the user has turned it off. */
+    public void showByDefault() {
+        wanted = Objects.requireNonNullElse(wanted, true);
+    }
+
     /** Whether to show the column, given whether it is useful on a terminal. */
     public boolean isShown(boolean isUseful) {
         return wanted == null ? isUseful && Output.isOnTerminal() : wanted;

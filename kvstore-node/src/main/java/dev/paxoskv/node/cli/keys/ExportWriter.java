@@ -52,11 +52,6 @@ final class ExportWriter {
         return exported;
     }
 
-    /** The number of keys that were exported or skipped. */
-    long seen() {
-        return exported + (skipLeased ? leased : 0);
-    }
-
     /** Writes the last line, and reports skipped keys. */
     void finish(Console console) {
         if (hasFailed()) {

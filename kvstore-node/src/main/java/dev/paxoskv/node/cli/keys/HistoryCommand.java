@@ -117,8 +117,8 @@ public final class HistoryCommand extends ClientCommand {
                     .with("limit", Math.min(left, PAGE))
                     .with("cursor", cursor);
             Received<HistoryPage> page = Received.of(client.send(call), HistoryPage.class);
-            showsAuthors |= authors.isShown(
-                    page.value().items().stream().anyMatch(each -> each.user() != null || each.leaseExpired() || each.userHidden()));
+            showsAuthors |= authors.isShown(page.value().items().stream()
+                    .anyMatch(each -> each.user() != null || each.leaseExpired() || each.userHidden()));
             for (Received<HistoryPage.Version> version : page.each(HistoryPage::items)) {
                 print(version.value(), version.json());
                 left--;
@@ -166,7 +166,9 @@ public final class HistoryCommand extends ClientCommand {
                         .substring(1)
                 : Long.toString(version.modRevision());
         return time.of(version.time())
-                + (showsAuthors ? AuthorColumn.of(version.user(), version.leaseExpired(), version.userHidden()) + "\t" : "")
+                + (showsAuthors
+                        ? AuthorColumn.of(version.user(), version.leaseExpired(), version.userHidden()) + "\t"
+                        : "")
                 + revisions;
     }
 }

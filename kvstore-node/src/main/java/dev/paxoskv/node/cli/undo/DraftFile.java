@@ -11,8 +11,8 @@ final class DraftFile implements Closeable {
     private final Thread discard;
     private boolean isKept;
 
-    DraftFile(Path directory) throws IOException {
-        path = Files.createTempFile(Files.createDirectories(directory), "paxoskv-revert-", ".plan");
+    DraftFile(Path directory, String command) throws IOException {
+        path = Files.createTempFile(Files.createDirectories(directory), "paxoskv-" + command + "-", ".plan");
         discard = new Thread(path.toFile()::delete);
         Runtime.getRuntime().addShutdownHook(discard);
     }

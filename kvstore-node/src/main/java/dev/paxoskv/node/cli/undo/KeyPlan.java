@@ -1,23 +1,17 @@
 package dev.paxoskv.node.cli.undo;
 
-import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.tools.undo.ClusterKeys;
 import dev.paxoskv.node.tools.undo.Goal.Baseline;
 import dev.paxoskv.node.tools.undo.KeyGoal;
 import dev.paxoskv.node.tools.undo.PlanFile;
 import dev.paxoskv.node.undo.Difference;
 import dev.paxoskv.node.undo.Difference.Action;
-import dev.paxoskv.node.undo.PlanSize;
-import dev.paxoskv.node.undo.Step;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The plan that undoes the differences of some keys. */
@@ -29,14 +23,8 @@ final class KeyPlan {
     private final boolean includeLeased;
     private final boolean atomic;
 
-    /** By the name of the action. */
-    private final Map<String, Long> planned = new LinkedHashMap<>();
-
+    private final PlanSteps steps;
     private long seen;
-    private PlanSize size = PlanSize.EMPTY;
-
-    /** The steps of an atomic revert, as far as they fit one transaction. */
-    private final List<Step> steps = new ArrayList<>();
 
     KeyPlan(
             Console console,
@@ -51,9 +39,7 @@ final class KeyPlan {
         this.origins = origins;
         this.includeLeased = includeLeased;
         this.atomic = atomic;
-        for (Action action : Action.values()) {
-            planned.put(action.text(), 0L);
-        }
+        steps = new PlanSteps(RequestSize.DEFAULT, report.isDryRun());
     }
 
     /** Shows the plan, and writes it to a file. */
@@ -71,25 +57,29 @@ final class KeyPlan {
             plan.finish(isComplete);
         }
         report.omitted(seen);
+        Map<String, Long> planned = new LinkedHashMap<>();
+        for (Action action : Action.values()) {
+            planned.put(action.text(), steps.count(action));
+        }
         report.summary(
                 goal.title(baseline) + ": "
-                        + planned(Action.RESTORE) + " to restore, " + planned(Action.RESET) + " to reset, "
-                        + planned(Action.DELETE) + " to delete"
-                        + ifAny(Action.KEEP, " with a later change to keep")
-                        + ifAny(Action.ERASED, " whose old value is erased")
-                        + ifAny(Action.SKIP, " with a lease to skip (see --include-leased)"),
+                        + steps.count(Action.RESTORE) + " to restore, " + steps.count(Action.RESET) + " to reset, "
+                        + steps.count(Action.DELETE) + " to delete"
+                        + steps.ifAny(Action.KEEP, " with a later change to keep")
+                        + steps.ifAny(Action.ERASED, " whose old value is erased")
+                        + steps.ifAny(Action.SKIP, " with a lease to skip (see --include-leased)"),
                 baseline.revision(),
                 planned);
         console.err().println("the plan goes back to " + baseline.description());
         checkComplete(baseline);
-        if (!size.isOneTransaction()) {
+        if (!steps.fitsTransaction()) {
             console.err()
                     .println(
                             "warning: this revert is not atomic: it exceeds one transaction (128 keys, 1.5 MiB), so clients can see a part of it");
-        } else if (size.steps() > 1) {
+        } else if (steps.writes() > 1) {
             console.err().println("the plan fits one transaction");
         }
-        return new Planned(size.steps(), isComplete);
+        return new Planned(steps.writes(), isComplete);
     }
 
     private void add(PlanFile.Writer plan, Difference difference) {
@@ -97,63 +87,38 @@ final class KeyPlan {
         if (++seen <= RevertReport.SHOWN_LINES || report.showsAll()) {
             report.key(action, difference.key(), difference.origin(), origins.of(difference.origin()));
         }
-        planned.merge(action.text(), 1L, Long::sum);
-        size = action.writes() ? size.plus(difference.undo()) : size;
-        if (atomic && action.writes() && size.isOneTransaction()) {
-            steps.add(difference.undo());
-        }
-        try {
-            if (action.writes() && !report.isDryRun()) {
-                plan.add(difference.undo());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private long planned(Action action) {
-        return planned.getOrDefault(action.text(), 0L);
-    }
-
-    private String ifAny(Action action, String text) {
-        return planned(action) == 0 ? "" : ", " + planned(action) + text;
+        steps.add(plan, action, difference);
     }
 
     private long omitted() {
-        return planned(Action.KEEP) + planned(Action.SKIP) + planned(Action.ERASED);
+        return steps.count(Action.KEEP) + steps.count(Action.SKIP) + steps.count(Action.ERASED);
     }
 
     private void checkComplete(Baseline baseline) {
         if (atomic && omitted() > 0) {
-            throw notAtomic(omitted() + " of " + seen + " keys have a later change, a lease or an erased value");
+            throw PlanSteps.notAtomic(
+                    omitted() + " of " + seen + " keys have a later change, a lease or an erased value");
         }
         if (atomic && !baseline.isComplete()) {
-            throw notAtomic("some changes since the point are unknown");
+            throw PlanSteps.notAtomic("some changes since the point are unknown");
         }
-        if (atomic && !size.isOneTransaction()) {
-            throw notAtomic("the plan exceeds one transaction (128 keys, 1.5 MiB)");
+        if (atomic && !steps.fitsTransaction()) {
+            throw PlanSteps.notAtomic("the plan exceeds one transaction (128 keys, 1.5 MiB)");
         }
-        if (planned(Action.KEEP) > 0) {
+        if (steps.count(Action.KEEP) > 0) {
             console.err()
                     .println(
-                            "warning: this undoes " + (size.steps() == 0 ? "nothing" : "only a part")
+                            "warning: this undoes " + (steps.writes() == 0 ? "nothing" : "only a part")
                                     + " of the selected changes, because of later ones; --atomic fails instead, and --to also undoes those");
         }
-        if (planned(Action.SKIP) > 0) {
+        if (steps.count(Action.SKIP) > 0) {
             console.err().println("warning: keys that had or have a lease stay as they are, without --include-leased");
         }
     }
 
     int executeAtomically() {
-        steps.sort(Comparator.comparing(Step::grows)); // so that a quota that admits the result admits each step
-        if (!client.writeOnce(steps)) {
-            throw notAtomic("a key changed after the plan");
-        }
-        report.result(steps.size(), 0);
+        var _ = steps.writeAtOnce(client);
+        report.result(steps.writes(), 0);
         return ExitCode.OK;
-    }
-
-    private static CommandFailure notAtomic(String reason) {
-        return new CommandFailure(ExitCode.CONFLICT, "nothing was changed, because " + reason);
     }
 }

@@ -16,6 +16,10 @@ final class OriginColumns {
     @Mixin
     private AuthorColumn authors = new AuthorColumn();
 
+    void showAuthorsByDefault() {
+        authors.showByDefault();
+    }
+
     /** Whether a line would show a known origin, given whether that is worth its cost on a terminal. */
     boolean areShown(boolean isUseful) {
         return authors.isShown(isUseful) || times.isShown(isUseful);
@@ -38,7 +42,10 @@ final class OriginColumns {
     }
 
     private static String authorOf(Origin origin) {
-        return AuthorColumn.of(origin.author().user(), origin.author().leaseExpired(), origin.author().isHidden());
+        return AuthorColumn.of(
+                origin.author().user(),
+                origin.author().leaseExpired(),
+                origin.author().isHidden());
     }
 
     private static @Nullable Instant timeOf(Origin origin) {

@@ -5,7 +5,6 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.ProgressBar;
-import dev.paxoskv.node.shell.ShellWord;
 import dev.paxoskv.node.tools.rest.OperationFailure;
 import dev.paxoskv.node.tools.undo.ClusterKeys;
 import dev.paxoskv.node.tools.undo.KubernetesWrites;
@@ -23,7 +22,13 @@ import java.time.Duration;
  *
  * @param pause between the stages of an ordered plan
  */
-record PlanExecution(Console console, ClusterKeys client, RevertReport report, Duration pause) {
+record PlanExecution(Console console, ClusterKeys client, PlanReport report, Duration pause) {
+
+    /** Says how to resume a new plan, and runs it. */
+    int start(Path file) throws IOException {
+        console.err().println("if this is interrupted, continue with: " + report.resumption(file));
+        return run(file);
+    }
 
     /** Returns the exit code. */
     int run(Path file) throws IOException {
@@ -39,9 +44,9 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
             execute(plan, file);
             end = plan.progress();
             isComplete = plan.isComplete();
+            report.finished(plan);
         }
         Files.delete(file);
-        report.result(end.done() - end.left(), end.left());
         if (!isComplete) {
             throw Planned.incomplete();
         }
@@ -51,7 +56,7 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
     private void execute(PlanFile plan, Path file) throws IOException {
         try (ProgressBar bar = new ProgressBar(console, "keys", plan.steps())) {
             PlanFile.Anchor anchor = plan.anchor();
-            Batches.Store store = client;
+            Batches.Store store = report.store(client, plan);
             if (anchor != null) {
                 store = new KubernetesWrites(client, anchor, pause);
                 if (client.read(anchor.key()) == null) {
@@ -80,8 +85,8 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
             public void divides() {
                 if (!warned) {
                     console.err()
-                            .println(
-                                    "warning: this revert is not atomic: the cluster admits only smaller transactions than the default");
+                            .println("warning: this " + report.command()
+                                    + " is not atomic: the cluster admits only smaller transactions than the default");
                 }
                 warned = true;
             }
@@ -98,10 +103,11 @@ record PlanExecution(Console console, ClusterKeys client, RevertReport report, D
         };
     }
 
-    private static OperationFailure resumable(OperationFailure failure, PlanFile plan, Path file) {
+    private OperationFailure resumable(OperationFailure failure, PlanFile plan, Path file) throws IOException {
+        report.interrupted(plan);
         return new OperationFailure(
                 failure.kind(),
                 failure.getMessage() + "\n" + plan.progress().done() + " of " + plan.steps()
-                        + " keys are done; to continue, run: paxoskv revert --resume " + ShellWord.of(file));
+                        + " keys are done; to continue, run: " + report.resumption(file));
     }
 }

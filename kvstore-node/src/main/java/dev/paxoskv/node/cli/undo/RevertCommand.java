@@ -8,7 +8,6 @@ import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.platform.input.Causes;
 import dev.paxoskv.node.platform.input.PointInTime;
-import dev.paxoskv.node.shell.ShellWord;
 import dev.paxoskv.node.tools.backup.archive.LocationException;
 import dev.paxoskv.node.tools.undo.ClusterKeys;
 import dev.paxoskv.node.tools.undo.KeyGoal;
@@ -132,9 +131,9 @@ public final class RevertCommand extends ClientCommand {
             if (target == null) {
                 return revertKeys(client, report, execution);
             }
-            try (DraftFile draft = new DraftFile(sources.workDirectory())) {
+            try (DraftFile draft = new DraftFile(sources.workDirectory(), "revert")) {
                 Planned plan = new KubernetesPlan(console, client, report, sources, target, to).into(draft.path());
-                return isToExecute(plan) ? run(draft.keep(), execution) : ExitCode.OK;
+                return isToExecute(plan) ? execution.start(draft.keep()) : ExitCode.OK;
             }
         } catch (IOException e) {
             throw unusable(e);
@@ -175,11 +174,11 @@ public final class RevertCommand extends ClientCommand {
     private int revertKeys(ClusterKeys client, RevertReport report, PlanExecution execution) throws IOException {
         KeyGoal goal = keys.goal("--to", to, sources);
         KeyPlan plan = new KeyPlan(console, client, report, origins, includeLeased, atomic);
-        try (DraftFile draft = new DraftFile(sources.workDirectory())) {
+        try (DraftFile draft = new DraftFile(sources.workDirectory(), "revert")) {
             if (!isToExecute(plan.into(draft.path(), sources, goal))) {
                 return ExitCode.OK;
             }
-            return atomic ? plan.executeAtomically() : run(draft.keep(), execution);
+            return atomic ? plan.executeAtomically() : execution.start(draft.keep());
         }
     }
 
@@ -193,10 +192,5 @@ public final class RevertCommand extends ClientCommand {
             throw Planned.incomplete();
         }
         return writes;
-    }
-
-    private int run(Path file, PlanExecution execution) throws IOException {
-        console.err().println("if this is interrupted, continue with: paxoskv revert --resume " + ShellWord.of(file));
-        return execution.run(file);
     }
 }

@@ -6,9 +6,12 @@ import dev.paxoskv.node.cli.client.OutputJson;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.platform.input.Visible;
+import dev.paxoskv.node.shell.ShellWord;
+import dev.paxoskv.node.tools.undo.PlanFile;
 import dev.paxoskv.node.undo.Batches;
 import dev.paxoskv.node.undo.Difference.Action;
 import dev.paxoskv.node.undo.Origin;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +20,7 @@ import java.util.Map;
  * Prints the plan and the result of {@code revert}. A plan can have millions of keys, so JSON and YAML have one document for
  * each line of the text, with its {@code type}.
  */
-record RevertReport(Console console, Output output, boolean isDryRun) {
+record RevertReport(Console console, Output output, boolean isDryRun) implements PlanReport {
     /** The lines of a list that are shown before the question. */
     static final int SHOWN_LINES = 20;
 
@@ -60,7 +63,23 @@ record RevertReport(Console console, Output output, boolean isDryRun) {
         console.out().flush();
     }
 
-    void left(byte[] key, Batches.Reason reason) {
+    @Override
+    public String command() {
+        return "revert";
+    }
+
+    @Override
+    public String resumption(Path file) {
+        return "paxoskv revert --resume " + ShellWord.of(file);
+    }
+
+    @Override
+    public void finished(PlanFile plan) {
+        result(plan.progress().done() - plan.progress().left(), plan.progress().left());
+    }
+
+    @Override
+    public void left(byte[] key, Batches.Reason reason) {
         String why = switch (reason) {
             case CHANGED -> "changed after the plan";
             case TOO_LARGE -> "too large for a conditional write";

@@ -18,7 +18,8 @@ final class LaunchOptions {
     private static final long MOST_HEAP = 24L << 30;
 
     /** These commands can build the index of all keys, so they need as much heap as a node. */
-    private static final Set<String> LARGE = Set.of("recover", "snapshot", "archive", "diff", "revert", "bench");
+    private static final Set<String> LARGE =
+            Set.of("recover", "snapshot", "archive", "diff", "revert", "apply", "export", "bench");
 
     /** The others may share a container with a node. */
     private static final long SMALL_HEAP = 256 * MIB;

@@ -1,11 +1,13 @@
 package dev.paxoskv.node.platform.input;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -28,14 +30,25 @@ public final class JsonInput {
 
     /** Returns a parser that rejects a field that is there twice. */
     public static JsonParser parser(Reader text) throws IOException {
-        return JsonFactory.builder()
+        return factory().build().createParser(text);
+    }
+
+    /** The same for a file of configuration, which may have comments and a comma after its last field. */
+    public static JsonParser parserWithComments(Reader text) throws IOException {
+        return factory()
+                .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
+                .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+                .build()
+                .createParser(text);
+    }
+
+    private static JsonFactoryBuilder factory() {
+        return new JsonFactoryBuilder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES) // it would keep the names of all objects
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxStringLength(LONGEST_STRING)
-                        .build())
-                .build()
-                .createParser(text);
+                        .build());
     }
 
     /**

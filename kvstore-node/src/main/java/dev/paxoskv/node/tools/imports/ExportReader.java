@@ -76,9 +76,22 @@ public final class ExportReader {
             throws IOException {
         ExportReader reader = new ExportReader(name, options, receiver);
         reader.read(new BufferedReader(text));
-        List<String> warnings = new ArrayList<>(reader.entries.losses());
-        if (reader.skippedWithLease > 0) {
-            warnings.add("skipped " + reader.skippedWithLease + " keys with a lease");
+        return reader.warnings();
+    }
+
+    /** The same for the keys without a lease in an export of PaxosKV. The caller reports errors of the parser. */
+    public static List<String> readPermanentKeys(
+            JsonParser parser, String name, boolean partial, ObjLongConsumer<ImportEntry> receiver) throws IOException {
+        ExportReader reader =
+                new ExportReader(name, new Options(ExportFormat.PAXOSKV, 0, partial, Leased.SKIP), receiver);
+        reader.readLines(new JsonSource(parser, name, 0));
+        return reader.warnings();
+    }
+
+    private List<String> warnings() {
+        List<String> warnings = new ArrayList<>(entries.losses());
+        if (skippedWithLease > 0) {
+            warnings.add("skipped " + skippedWithLease + " keys with a lease");
         }
         return warnings;
     }

@@ -24,6 +24,11 @@ public final class BulkWrites {
 
     private BulkWrites() {}
 
+    /** Whether the code of an error says that a transaction exceeds the cluster's limits for requests. */
+    public static boolean isTooLarge(String code) {
+        return TOO_LARGE.contains(code);
+    }
+
     /** Retries also after an unknown outcome, so the transaction must do no harm if it is executed twice. */
     public static TxnResult commit(RestClient client, Consumer<String> progress, TxnBody transaction) {
         return send(client, progress, transaction, Set.of()).orElseThrow();

@@ -108,7 +108,10 @@ abstract sealed class BackupHistory implements PastSource permits ArchiveHistory
                 return;
             }
             Origin known = planning.cluster.lastChange(each);
-            Origin older = known.author().equals(Author.UNKNOWN) || known.author().isHidden() ? archived.of(each) : Origin.UNKNOWN;
+            Origin older =
+                    known.author().equals(Author.UNKNOWN) || known.author().isHidden()
+                            ? archived.of(each)
+                            : Origin.UNKNOWN;
             receiver.accept(each.madeBy(older.revision() > 0 && older.revision() >= known.revision() ? older : known));
         };
     }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.tools.undo;
 
 import dev.paxoskv.client.Keys;
+import dev.paxoskv.client.Pages;
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.ReadOptions;
 import dev.paxoskv.client.error.UnavailableException;
@@ -14,6 +15,7 @@ import dev.paxoskv.client.internal.wire.PastKeysPage;
 import dev.paxoskv.client.internal.wire.TxnBody;
 import dev.paxoskv.client.internal.wire.Wire;
 import dev.paxoskv.client.model.Bytes;
+import dev.paxoskv.client.model.ChangePage;
 import dev.paxoskv.client.model.Cluster;
 import dev.paxoskv.client.model.DiffPage;
 import dev.paxoskv.client.model.Entry;
@@ -39,12 +41,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster as {@code diff} and {@code revert} use it. They need permissions only for the prefix. Used by one thread. */
+/** The cluster as {@code diff}, {@code revert} and {@code apply} use it. They need permissions only for the prefix. Used by one thread. */
 public final class ClusterKeys implements Batches.Store, AutoCloseable {
 
     private static final Set<String> NO_HISTORY = Set.of("compacted", "time_unknown");
@@ -53,6 +57,7 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
     private final RestClient client;
     private final RestClient history;
     private final Consumer<String> progress;
+    private boolean lacksDetails;
 
     /** Takes over a client, and closes it in the end. */
     public ClusterKeys(RestClient client, Consumer<String> progress) {
@@ -98,7 +103,13 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
     private static Origin origin(@Nullable RevisionInfo known) {
         return known == null
                 ? Origin.UNKNOWN
-                : origin(known.revision(), known.time(), new Author(known.user(), Objects.equals(known.leaseExpired(), true), Objects.equals(known.userHidden(), true)));
+                : origin(
+                        known.revision(),
+                        known.time(),
+                        new Author(
+                                known.user(),
+                                Objects.equals(known.leaseExpired(), true),
+                                Objects.equals(known.userHidden(), true)));
     }
 
     private static Origin origin(long revision, @Nullable Instant time, Author author) {
@@ -106,24 +117,49 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
     }
 
     /** Returns the change that made the newer state of a key, as far as it is known. For a missing key, that is its last deletion. */
-    Origin lastChange(Difference difference) {
-        KeyValue now = difference.after();
-        Call call = KeyCalls.history(Bytes.of(difference.key()))
+    public Origin lastChange(Difference difference) {
+        return lastChange(difference.key(), difference.after());
+    }
+
+    Origin lastChange(byte[] key, @Nullable KeyValue now) {
+        Call call = KeyCalls.history(Bytes.of(key))
                 .with("limit", 1)
                 .with("cursor", now == null ? null : Long.toString(now.modRevision()));
         return lookUp(call, HistoryPage.class)
                 .flatMap(page -> page.items().stream().findFirst())
                 .filter(last -> now == null ? last.deleted() : last.modRevision() == now.modRevision())
-                .map(last -> origin(last.modRevision(), last.time(), new Author(last.user(), last.leaseExpired(), last.userHidden())))
+                .map(last -> origin(
+                        last.modRevision(),
+                        last.time(),
+                        new Author(last.user(), last.leaseExpired(), last.userHidden())))
                 .orElse(Origin.UNKNOWN);
     }
 
-    /** Asks for a detail that a plan can do without. */
+    /** Reports the revision of each change of a prefix in a range of revisions. Returns whether all of them are known. */
+    boolean revisionsOf(String prefix, long first, long last, LongConsumer receiver) {
+        Call call = KeyCalls.select(KeyCalls.changeList(first - 1, last, null), null, prefix, null, null);
+        String cursor = null;
+        do {
+            Optional<ChangePage> page = lookUp(call.with("cursor", cursor), ChangePage.class);
+            if (page.isEmpty()) {
+                return false;
+            }
+            page.get().items().forEach(change -> receiver.accept(change.origin().revision()));
+            cursor = page.get().cursor();
+        } while (cursor != null);
+        return true;
+    }
+
+    /** Asks for a detail that a plan can do without. After a timeout it asks no more, because each key would wait again. */
     private <T> Optional<T> lookUp(Call call, Class<T> type) {
+        if (lacksDetails) {
+            return Optional.empty();
+        }
         try {
             Answer answer = client.answer(call);
             return answer.isSuccess() ? Optional.of(answer.as(type)) : Optional.empty();
         } catch (UnavailableException _) {
+            lacksDetails = true;
             return Optional.empty();
         }
     }
@@ -155,6 +191,13 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
             }
         } while (page.cursor() != null);
         return page;
+    }
+
+    /** Reports how the selected keys differ from others, and returns the revision at which it has read them. */
+    long compare(Iterator<KeyValue> others, Selection keys, Consumer<Difference> receiver) {
+        Pages<Entry> current = list(keys.start(), keys.end(), true);
+        Difference.between(others, current.stream().map(ClusterKeys::entry).iterator(), receiver);
+        return current.revision();
     }
 
     /** Returns the oldest revision that an undo can reach. The history of a key tells it without further permissions. */
@@ -218,14 +261,7 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
         return new KeyReader() {
             @Override
             public Iterator<KeyValue> range(byte[] from, byte[] to, boolean withValues) {
-                Keys keys =
-                        KeyRange.of(from, to).to() == null // of the prefixes in UTF-8, only the empty one has no end
-                                ? Keys.prefix("")
-                                : Keys.range(Bytes.of(from), Bytes.of(to));
-                ReadOptions options = withValues
-                        ? new ReadOptions()
-                        : new ReadOptions().keysOnly().pageSize(NAMES_AT_ONCE);
-                return PaxosKvClient.over(history).list(keys, options).stream()
+                return list(from, to, withValues).stream()
                         .map(ClusterKeys::entry)
                         .iterator();
             }
@@ -235,6 +271,15 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
                 return lastVersion(key).items().stream().anyMatch(last -> last.deleted() && last.modRevision() > since);
             }
         };
+    }
+
+    private Pages<Entry> list(byte[] from, byte[] to, boolean withValues) {
+        Keys keys = KeyRange.of(from, to).to() == null // of the prefixes in UTF-8, only the empty one has no end
+                ? Keys.prefix("")
+                : Keys.range(Bytes.of(from), Bytes.of(to));
+        ReadOptions options =
+                withValues ? new ReadOptions() : new ReadOptions().keysOnly().pageSize(NAMES_AT_ONCE);
+        return PaxosKvClient.over(history).list(keys, options);
     }
 
     /** Reports the changes of a key that the history still has. */
@@ -279,24 +324,39 @@ public final class ClusterKeys implements Batches.Store, AutoCloseable {
     /** Retries also after an unknown outcome: if the transaction was executed, its conditions fail. */
     @Override
     public boolean write(List<Step> steps) {
+        return commit(steps).isPresent();
+    }
+
+    /** The same, but returns the revision of the write. */
+    OptionalLong commit(List<Step> steps) {
         return commit(transaction(steps, List.of()));
     }
 
-    /** The same, if another key also has this create revision, which is 0 for a missing key. */
+    private OptionalLong commit(TxnBody transaction) {
+        return revisionOf(
+                BulkWrites.commitIfAdmitted(client, progress, transaction).orElseThrow(Batches.TooLargeException::new));
+    }
+
+    /** Like {@link #write}, if another key also has this create revision, which is 0 for a missing key. */
     boolean writeWhile(byte[] key, long createRevision, List<Step> steps) {
-        return commit(transaction(steps, List.of(TxnBody.Condition.createRevisionIs(Bytes.of(key), createRevision))));
+        return commit(transaction(steps, List.of(TxnBody.Condition.createRevisionIs(Bytes.of(key), createRevision))))
+                .isPresent();
     }
 
-    private boolean commit(TxnBody transaction) {
-        return BulkWrites.commitIfAdmitted(client, progress, transaction)
-                .orElseThrow(Batches.TooLargeException::new)
-                .succeeded();
+    /** Fails as {@link #write} would, but writes nothing, because no revision is negative. */
+    void rehearse(List<Step> steps) {
+        TxnBody.Condition never =
+                new TxnBody.Condition(Bytes.of(steps.getFirst().key()), "<", null, null, 0L, null, null);
+        var _ = commit(new TxnBody(List.of(never), transaction(steps, List.of()).success(), List.of()));
     }
 
-    /** Writes without a retry after an unknown outcome, so false means that nothing was written. */
-    public boolean writeOnce(List<Step> steps) {
-        return client.send(KeyCalls.txn(Wire.write(transaction(steps, List.of()))), TxnResult.class)
-                .succeeded();
+    /** Writes without a retry after an unknown outcome, so a missing revision means that nothing was written. */
+    public OptionalLong writeOnce(List<Step> steps) {
+        return revisionOf(client.send(KeyCalls.txn(Wire.write(transaction(steps, List.of()))), TxnResult.class));
+    }
+
+    private static OptionalLong revisionOf(TxnResult result) {
+        return result.succeeded() ? OptionalLong.of(result.revision()) : OptionalLong.empty();
     }
 
     private static TxnBody transaction(List<Step> steps, List<TxnBody.Condition> others) {

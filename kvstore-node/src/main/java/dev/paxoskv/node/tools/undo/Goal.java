@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user asks {@code diff} or {@code revert} to find. It reads old values from any {@link PastSource}.
+ * What a user asks {@code diff}, {@code revert} or {@code apply} to find. It reads old values from any {@link PastSource}.
  *
  * @param <P> the result
  */

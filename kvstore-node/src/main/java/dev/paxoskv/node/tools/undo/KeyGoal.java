@@ -3,11 +3,14 @@ package dev.paxoskv.node.tools.undo;
 import dev.paxoskv.node.platform.input.PointInTime;
 import dev.paxoskv.node.platform.input.RevisionRange;
 import dev.paxoskv.node.platform.input.Visible;
+import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.tools.rest.OperationFailure;
 import dev.paxoskv.node.tools.rest.OperationFailure.Kind;
 import dev.paxoskv.node.tools.undo.Goal.Baseline;
 import dev.paxoskv.node.tools.undo.PastSource.Provenance;
+import dev.paxoskv.node.undo.Difference;
+import dev.paxoskv.node.undo.Origin;
 import dev.paxoskv.node.undo.Selection;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +86,41 @@ public sealed interface KeyGoal extends Goal<Goal.Baseline> {
         @Override
         public String title(Baseline baseline) {
             return "undo " + revisions.describe() + byAuthor(keys);
+        }
+    }
+
+    /**
+     * Makes keys equal to those of a file, which takes the place of the older state. It needs no source.
+     *
+     * @param wanted in the order of the keys
+     * @param prunes whether other keys are deleted. One with a lease is always kept, because a running program owns it.
+     */
+    record Match(Selection keys, Iterable<KeyValue> wanted, boolean prunes) implements KeyGoal {
+        @Override
+        public @Nullable PointInTime point() {
+            return null;
+        }
+
+        @Override
+        public Baseline planFrom(PastSource source, Planning planning) {
+            long revision = planning.cluster.compare(wanted.iterator(), keys, each -> {
+                KeyValue now = each.after();
+                boolean isKept = each.before() == null && now != null && (!prunes || now.lease() != 0);
+                planning.report(isKept ? new Difference(null, now, true, false, Origin.UNKNOWN) : each);
+            });
+            return new Baseline(revision, "revision " + revision, true);
+        }
+
+        @Override
+        public OperationFailure notInHistory(ClusterKeys cluster, String reason) {
+            return new OperationFailure(
+                    Kind.FAILED, "the cluster compacted its history during the comparison; run the command again");
+        }
+
+        @Override
+        public String title(Baseline baseline) {
+            return (keys.prefix().length == 0 ? "all keys" : Visible.stored(keys.prefix())) + " at "
+                    + baseline.description();
         }
     }
 

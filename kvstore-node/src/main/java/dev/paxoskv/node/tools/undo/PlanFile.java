@@ -1,5 +1,7 @@
 package dev.paxoskv.node.tools.undo;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.undo.Batches;
 import dev.paxoskv.node.undo.PlanSize;
@@ -18,11 +20,16 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
+import org.apache.commons.io.input.BoundedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The file has the {@link Progress} with a checksum, which is overwritten in place. Then follow a magic number, the
  * cluster, the steps, an end mark that says whether the plan is complete, and the checksum of these. An ordered plan has another magic number, its {@link Anchor}
- * after the cluster, and the stage of each step.
+ * after the cluster, and the stage of each step. The revisions that {@code apply} has made are appended.
  */
 public final class PlanFile implements Closeable {
     private static final long MAGIC = 0x504b56504c414e31L; // PKVPLAN1
@@ -82,6 +89,7 @@ public final class PlanFile implements Closeable {
     private @Nullable Anchor anchor;
     private long stepsBeforeAnchor;
     private boolean isComplete;
+    private long endOfPlan;
     private PlanSize size = PlanSize.EMPTY;
     private Progress progress = new Progress(0, 0);
 
@@ -195,11 +203,13 @@ public final class PlanFile implements Closeable {
             size = size.plus(step);
             stepsBeforeAnchor += anchor != null && anchor.follows(reader.stage) ? 1 : 0;
         }
+        endOfPlan = PROGRESS_BYTES + reader.counted.getCount();
     }
 
     /** Reads the steps from the first one. Only the newest reader of a file works. */
     private final class Reader {
         private final CRC32C checksum = new CRC32C();
+        private final BoundedInputStream counted;
         private final DataInputStream in;
 
         /** Of the last step. */
@@ -208,9 +218,11 @@ public final class PlanFile implements Closeable {
         private boolean beginsGroup;
 
         private Reader() throws IOException {
-            in = new DataInputStream(new CheckedInputStream(
-                    new BufferedInputStream(Channels.newInputStream(file.position(PROGRESS_BYTES)), BUFFER_BYTES),
-                    checksum));
+            counted = BoundedInputStream.builder()
+                    .setInputStream(new BufferedInputStream(
+                            Channels.newInputStream(file.position(PROGRESS_BYTES)), BUFFER_BYTES))
+                    .get();
+            in = new DataInputStream(new CheckedInputStream(counted, checksum));
             long magic = in.readLong();
             if (magic != MAGIC && magic != ORDERED_MAGIC) {
                 throw damaged();
@@ -269,6 +281,47 @@ public final class PlanFile implements Closeable {
             in.readFully(bytes);
             return bytes;
         }
+    }
+
+    /** Reports all steps. */
+    void forEach(Consumer<Step> receiver) throws IOException {
+        Reader reader = new Reader();
+        for (Step step = reader.next(); step != null; step = reader.next()) {
+            receiver.accept(step);
+        }
+    }
+
+    /** Returns the revisions that are recorded as made by this plan. */
+    public NavigableSet<Long> revisions() throws IOException {
+        NavigableSet<Long> revisions = new TreeSet<>();
+        DataInputStream in =
+                new DataInputStream(new BufferedInputStream(Channels.newInputStream(file.position(endOfPlan))));
+        for (long left = (file.size() - endOfPlan) / Long.BYTES; left > 0; left--) {
+            revisions.add(in.readLong());
+        }
+        revisions.remove(0L); // what a power loss can leave of an append
+        return revisions;
+    }
+
+    void addRevision(long revision) {
+        try {
+            long end = file.size() - (file.size() - endOfPlan) % Long.BYTES;
+            write(file, ByteBuffer.allocate(Long.BYTES).putLong(0, revision), end);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the longest text with which all keys start. */
+    public String commonPrefix() throws IOException {
+        Reader reader = new Reader();
+        Step step = reader.next();
+        byte[] common = step == null ? new byte[0] : step.key();
+        for (; step != null; step = reader.next()) {
+            int length = Arrays.mismatch(common, step.key());
+            common = length < 0 ? common : Arrays.copyOf(common, length);
+        }
+        return new String(common, UTF_8).split("[\\x00\\ufffd]", 2)[0];
     }
 
     /** Executes the steps that are not recorded as done. {@link #progress()} includes what the listener is told. */
@@ -380,9 +433,12 @@ public final class PlanFile implements Closeable {
     }
 
     private static void writeProgress(FileChannel file, Progress progress) throws IOException {
-        ByteBuffer bytes = encoded(progress);
+        write(file, encoded(progress), 0);
+    }
+
+    private static void write(FileChannel file, ByteBuffer bytes, long position) throws IOException {
         while (bytes.hasRemaining()) {
-            file.write(bytes, bytes.position());
+            file.write(bytes, position + bytes.position());
         }
     }
 

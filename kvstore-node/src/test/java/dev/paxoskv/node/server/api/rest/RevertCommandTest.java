@@ -237,7 +237,8 @@ class RevertCommandTest extends HttpTestBase {
                 .isEqualTo("root\t9\t4\nalice\t8\t\\deleted\n\\unknown\t6\t3\n");
         assertThat(answering("wonder\n", history + "alice").text())
                 .isEqualTo("\\hidden\t9\t4\nalice\t8\t\\deleted\n\\unknown\t6\t3\n");
-        assertThat(answering("wonder\n", "history --prefix app/ --since 8 --password-file - --user alice").text())
+        assertThat(answering("wonder\n", "history --prefix app/ --since 8 --password-file - --user alice")
+                        .text())
                 .endsWith("\t\\hidden\t9\tput\tapp/c\n");
     }
 
