@@ -13,14 +13,15 @@ public final class ErasureFile {
     private final SmallFile file;
     private volatile Erasures known = Erasures.NONE;
     private boolean isDurable = true;
+    private volatile boolean isLost;
 
     public ErasureFile(Disk disk, long cluster) {
         file = new SmallFile(disk, "erasures", cluster);
         try {
             known = file.read().map(Erasures::decode).orElse(Erasures.NONE);
         } catch (IOException e) {
-            LOG.warnf(
-                    "cannot read %s, and takes the erasures of the other members: %s",
+            isLost = true;
+            LOG.warnf("cannot read %s, and serves no compacted values until a majority of the members has sent the erasures: %s",
                     disk.path(file.name()), Causes.of(e));
         }
     }
@@ -30,13 +31,27 @@ public final class ErasureFile {
         return known;
     }
 
+    /** Whether the file was unreadable, so that this member may have forgotten erasures. It then leaves the file as it is. */
+    public boolean isLost() {
+        return isLost;
+    }
+
+    /** The erasures of a majority were added, which includes all that were acknowledged. */
+    public synchronized void recovered() {
+        if (isLost) {
+            isLost = false;
+            isDurable = false;
+            add(Erasures.NONE);
+        }
+    }
+
     /** Adds erasures, and returns whether all that are known are durable. It tries again with each call. */
     public synchronized boolean add(Erasures more) {
         if (!known.includes(more)) {
             known = known.and(more);
             isDurable = false;
         }
-        if (!isDurable) {
+        if (!isDurable && !isLost) {
             try {
                 file.write(known.encode());
                 isDurable = true;
@@ -44,6 +59,6 @@ public final class ErasureFile {
                 LOG.debugf("cannot store the erasures: %s", Causes.of(e));
             }
         }
-        return isDurable;
+        return isDurable && !isLost;
     }
 }

@@ -11,7 +11,11 @@ record SmallFile(Disk disk, String name, long cluster) {
     private static final int MOST_BYTES = 1 << 20;
     private static final int FRAME_BYTES = Long.BYTES + Integer.BYTES;
 
-    /** Empty if it is missing, damaged, or of another cluster. */
+    /**
+     * Empty if it is missing, or of another cluster.
+     *
+     * @throws DamagedSegmentException if it is damaged
+     */
     Optional<byte[]> read() throws IOException {
         if (!disk.list().contains(name)) {
             return Optional.empty();
@@ -20,10 +24,10 @@ record SmallFile(Disk disk, String name, long cluster) {
             ByteBuffer all = ByteBuffer.allocate((int) Math.min(MOST_BYTES, file.size()));
             file.read(all, 0);
             int end = all.capacity() - Integer.BYTES;
-            boolean isIntact = all.capacity() >= FRAME_BYTES
-                    && all.getLong(0) == cluster
-                    && all.getInt(end) == Block.checksum(all.array(), end);
-            return isIntact ? Optional.of(Arrays.copyOfRange(all.array(), Long.BYTES, end)) : Optional.empty();
+            if (all.capacity() < FRAME_BYTES || all.getInt(end) != Block.checksum(all.array(), end)) {
+                throw new DamagedSegmentException(disk.path(name), "its checksum is wrong");
+            }
+            return all.getLong(0) == cluster ? Optional.of(Arrays.copyOfRange(all.array(), Long.BYTES, end)) : Optional.empty();
         }
     }
 

@@ -54,7 +54,11 @@ public final class UndoFiles {
 
     /** Finds the segments. It deletes those that are incomplete, damaged, replaced, or of another cluster. */
     public void load() throws IOException {
-        storedCut = cutFile.read().map(Cut::decode).orElse(Cut.NONE);
+        try {
+            storedCut = cutFile.read().map(Cut::decode).orElse(Cut.NONE);
+        } catch (DamagedSegmentException _) {
+            // it only explains where the history ends
+        }
         cut = storedCut;
         List<SegmentFile> found = new ArrayList<>();
         for (String name : disk.list()) {

@@ -71,13 +71,17 @@ final class Exchanges {
         Consumer<MemberId> count = member -> {
             heard.add(member);
             if (isMajority(heard)) {
-                reached.complete(true);
+                erasures.recovered();
+reached.complete(true);
             }
         };
-        count.accept(around.self());
+        if (!erasures.isLost()) {
+count.accept(around.self());
+}
         CompletableFuture<?>[] calls = ask().stream()
                 .map(call -> call.thenAccept(response -> {
-                    if (response.isReached) {
+                    // one that has not stored what it knows may have lost its file
+if (response.isReached && (response.answer == null || response.hasStored())) {
                         count.accept(response.member.id());
                     }
                 }))

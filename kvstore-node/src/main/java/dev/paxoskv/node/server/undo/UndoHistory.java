@@ -108,7 +108,10 @@ public final class UndoHistory implements Expendable, AutoCloseable {
             }
             isLoaded = true;
         }
-        return keeper.step();
+        if (erasures.isLost()) {
+var _ = exchanges.withMajority();
+}
+return keeper.step();
     }
 
     @Override
@@ -192,7 +195,7 @@ public final class UndoHistory implements Expendable, AutoCloseable {
         return exchanges.withMajority().thenAccept(isReached -> {
             if (!isReached) {
                 throw Failures.notServing(
-                        "this member cannot ask a majority of the members which old values are erased");
+                        erasures.isLost() ? "the file undo-history/erasures of this member is damaged, and no majority of the members can replace it. Stop the member, delete the file, start it, and repeat your erasures" : "this member cannot ask a majority of the members which old values are erased");
             }
         });
     }

@@ -305,6 +305,31 @@ class UndoHistoryTest {
     }
 
     @Test
+    void aMemberWithDamagedErasuresCountsOnlyAfterAMajorityHasSentThem() {
+        SimulatedMember down = leakWithAMemberDown();
+        cluster.erase(first(), "secret");
+        SimulatedMember other = cluster.members.get(1);
+        other.losePower();
+        first().losePower();
+        first().disk.damage("erasures", 10);
+        down.start();
+        for (int restart = 0; restart < 2; restart++) {
+            first().start();
+            first().step();
+            assertThatThrownBy(() -> first().undo.learnErasures().join()).hasMessageContaining("is damaged");
+            assertThatThrownBy(() -> down.undo.learnErasures().join()).hasMessageContaining("majority");
+        }
+        other.start();
+        first().step();
+        other.losePower();
+first().start();
+first().step();
+down.undo.learnErasures().join();
+        first().undo.learnErasures().join();
+        assertPlansSince(first(), 3);
+    }
+
+    @Test
     void aMinorityNeitherErasesNorServesOldValues() {
         leakWithAMemberDown();
         cluster.members.get(1).losePower();
