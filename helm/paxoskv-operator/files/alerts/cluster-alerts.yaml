@@ -134,35 +134,30 @@ spec:
             description: "{{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} has {{ $value | humanizePercentage }} of the maximum number of leases. At the limit, it rejects new ones."
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvmanyleases
         - alert: PaxosKVVolumeAlmostFull
-          # A claim belongs to PaxosKV if its name contains the name of a pod with PaxosKV metrics.
           expr: |-
-            (
-              kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 0.1
-            )
-            and on (namespace, persistentvolumeclaim)
-            label_replace(paxoskv_stored_bytes{paxoskv_dev_cluster!=""}, "persistentvolumeclaim", "data-$1", "pod", "(.+)")
+            paxoskv_space_free_bytes{paxoskv_dev_cluster!=""} / (paxoskv_space_volume_bytes{paxoskv_dev_cluster!=""} > 0) < 0.1
+            or
+            1 - paxoskv_space_used_bytes{paxoskv_dev_cluster!=""} / (paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""} > 0) < 0.1
           for: 5m
           labels:
             severity: critical
           annotations:
-            summary: Volume {{ $labels.persistentvolumeclaim }} of a PaxosKV member is almost full
-            description: Only {{ $value | humanizePercentage }} of {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} is free. If the volumes of a majority are full, the cluster rejects writes that add data.
+            summary: The volume of PaxosKV member {{ $labels.pod }} is almost full
+            description: Only {{ $value | humanizePercentage }} of the space of {{ $labels.namespace }}/{{ $labels.pod }} is free. If the volumes of a majority are full, the cluster rejects writes that add data.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvvolumealmostfull
         - alert: PaxosKVVolumeFillsUp
           expr: |-
-            (
-              kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 0.4
-              and
-              predict_linear(kubelet_volume_stats_available_bytes[6h], 3 * 24 * 3600) < 0
-            )
-            and on (namespace, persistentvolumeclaim)
-            label_replace(paxoskv_stored_bytes{paxoskv_dev_cluster!=""}, "persistentvolumeclaim", "data-$1", "pod", "(.+)")
+            1 - paxoskv_space_used_bytes{paxoskv_dev_cluster!=""} / (paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""} > 0) < 0.4
+            and predict_linear(paxoskv_space_used_bytes{paxoskv_dev_cluster!=""}[6h], 3 * 24 * 3600) > paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""}
+            or
+            paxoskv_space_free_bytes{paxoskv_dev_cluster!=""} / (paxoskv_space_volume_bytes{paxoskv_dev_cluster!=""} > 0) < 0.4
+            and predict_linear(paxoskv_space_free_bytes{paxoskv_dev_cluster!=""}[6h], 3 * 24 * 3600) < 0
           for: 1h
           labels:
             severity: warning
           annotations:
-            summary: Volume {{ $labels.persistentvolumeclaim }} of a PaxosKV member will be full soon
-            description: At the rate of the last six hours, {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} will be full within three days. {{ $value | humanizePercentage }} is free.
+            summary: The volume of PaxosKV member {{ $labels.pod }} will be full soon
+            description: At the rate of the last six hours, {{ $labels.namespace }}/{{ $labels.pod }} will be full within three days. {{ $value | humanizePercentage }} is free.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvvolumefillsup
         - alert: PaxosKVCommitsSlow
           expr: |-
@@ -280,6 +275,33 @@ spec:
             summary: PaxosKV member {{ $labels.pod }} is out of service
             description: "{{ $labels.namespace }}/{{ $labels.pod }} serves no clients, for the cause {{ $labels.reason }}. Its log names the remedy."
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvmemberexcluded
+        - alert: PaxosKVNoRecentBackup
+          # The member that sent the last snapshot may be down. A cluster that has never sent one gets two days too.
+          expr: |-
+            time() - (
+              max by (namespace, paxoskv_dev_cluster) (max_over_time(paxoskv_snapshot_sent_timestamp_seconds{paxoskv_dev_cluster!=""}[2d])) > 0
+              or
+              max by (namespace, paxoskv_dev_cluster) (paxoskv_snapshot_sent_timestamp_seconds{paxoskv_dev_cluster!=""} offset 2d)
+            ) > 48 * 3600
+            unless
+            max by (namespace, paxoskv_dev_cluster) (paxoskv_archiver_report_timestamp_seconds{paxoskv_dev_cluster!=""}) > time() - 300
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} has no recent backup
+            description: No member of {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} has sent a snapshot for two days, and no archiver runs.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvnorecentbackup
+        - alert: PaxosKVArchiverSilent
+          expr: |-
+            time() - (max by (namespace, paxoskv_dev_cluster) (paxoskv_archiver_report_timestamp_seconds{paxoskv_dev_cluster!=""}) > 0) > 300
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The archiver of PaxosKV cluster {{ $labels.paxoskv_dev_cluster }} has stopped
+            description: No archiver has reported to {{ $labels.namespace }}/{{ $labels.paxoskv_dev_cluster }} for {{ $value | humanizeDuration }}. If you have stopped it for good, run paxoskv archive retire.
+            runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvarchiversilent
         - alert: PaxosKVArchiverBehind
           # The value is 0 before the first restorable point. An archiver that has stopped counts for an hour.
           expr: |-

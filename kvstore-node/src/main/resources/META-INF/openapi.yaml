@@ -6118,6 +6118,37 @@ components:
           type: integer
           format: int64
           description: The time until its certificate revocation list expires, if it has one
+        certificates:
+          type: array
+          description: The certificates that it has loaded, up to the 16 newest for each use. Older releases omit the field.
+          items:
+            $ref: '#/components/schemas/LoadedCertificate'
+    LoadedCertificate:
+      type: object
+      description: A certificate that a member presents or trusts
+      required:
+        - use
+        - subject
+        - issuer
+        - fingerprint
+        - expires
+      properties:
+        use:
+          type: string
+          description: The use is `node` for its own certificate, and `ca` for a CA of members. If the member has other files for them, it is `peer` for the certificate that it presents to members, and `client_ca` for a CA of clients.
+        subject:
+          type: string
+          description: Its distinguished name
+        issuer:
+          type: string
+          description: The distinguished name of its CA
+        fingerprint:
+          type: string
+          description: Its SHA-256 in hex
+        expires:
+          type: string
+          format: date-time
+          description: The end of its validity
     Timeline:
       type: object
       required:

@@ -58,12 +58,16 @@ import picocli.CommandLine.Option;
                 Examples:
                   paxoskv status
                   paxoskv status --cluster -o wide        # all members, all columns
+                  paxoskv status --certificates           # during the rotation of a CA
                 """)
 public final class StatusCommand extends ClientCommand {
     @Option(
             names = "--cluster",
             description = "Ask all members that the endpoints know, at their announced HTTP addresses.")
     private boolean wholeCluster;
+
+    @Option(names = "--certificates", description = "List the certificate and the CAs that each member has loaded, in place of the status.")
+    private boolean certificates;
 
     @Mixin
     private Output output = new Output();
@@ -75,6 +79,9 @@ public final class StatusCommand extends ClientCommand {
     @Override
     public Integer call() {
         List<EndpointStatus> all = ask(endpoints.addresses());
+if (certificates) {
+return listCertificates(all);
+}
         ClusterIds clusters = new ClusterIds();
         all.forEach(status -> clusters.add(status.endpoint(), status.cluster().clusterId()));
         if (wholeCluster) {
@@ -101,6 +108,8 @@ public final class StatusCommand extends ClientCommand {
         if (output.isText()) {
             console.out().flush();
             undo.ifPresent(this::explainReach);
+            report.flatMap(known -> new CertificateReport(known.members()).firstExpiry())
+                    .ifPresent(time -> console.err().println("the loaded certificates are valid until " + time + " or later; --certificates lists them"));
             shown.forEach(this::explainIfNotReady);
             warnOfOpenAccess(shown);
             placements
@@ -110,6 +119,19 @@ public final class StatusCommand extends ClientCommand {
         }
         boolean split = clusters.reportDifference(console);
         return !split && all.stream().allMatch(EndpointStatus::isReady) ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    }
+
+    private int listCertificates(List<EndpointStatus> answers) {
+        URI node = answers.stream()
+                .filter(status -> status.error().isEmpty())
+                .max(Comparator.comparing(EndpointStatus::isReady))
+                .orElseThrow(() -> noMembers(answers))
+                .endpoint();
+        CertificateReport report = new CertificateReport(PlacementReport.statusAt(endpoints, node)
+                .orElseThrow(() -> new CommandFailure(ExitCode.UNAVAILABLE, node + " did not return the status of its members; paxoskv diagnose shows why"))
+                .members());
+        output.print(console, report.table(output.isWide()), report::json);
+        return report.isComplete() ? ExitCode.OK : ExitCode.UNAVAILABLE;
     }
 
     private void explainReach(StatusReport.Undo undo) {

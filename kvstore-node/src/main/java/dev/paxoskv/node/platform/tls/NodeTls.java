@@ -1,5 +1,6 @@
 package dev.paxoskv.node.platform.tls;
 
+import java.util.EnumMap;
 import com.google.common.collect.MapMaker;
 import dev.paxoskv.client.internal.tls.CertificateHosts;
 import dev.paxoskv.client.internal.tls.TlsException;
@@ -254,6 +255,30 @@ public final class NodeTls implements AutoCloseable {
     /** Returns when the first of the node's current certificates, or of their CAs, expires; empty without TLS. */
     public Optional<Instant> certificateExpiry() {
         return identities().map(TlsIdentity::expiry).min(Comparator.naturalOrder());
+    }
+
+    /** What a node loads a certificate for. */
+    public enum Use {
+        /** It presents this one to clients, and to members unless it has another one for them. */
+        NODE,
+        PEER,
+        /** It trusts this CA for members, and for clients unless it has other CAs for them. */
+        CA,
+        CLIENT_CA
+    }
+
+    /** Returns the certificates that are in use now. */
+    public Map<Use, List<X509Certificate>> loaded() {
+        Map<Use, List<X509Certificate>> all = new EnumMap<>(Use.class);
+        List<X509Certificate> own = identity == null ? List.of() : List.of(identity.certificate());
+        List<X509Certificate> trusted = peers == null ? List.of() : peers.memberAuthorities();
+        all.put(Use.NODE, own);
+        all.put(Use.PEER, identities().map(TlsIdentity::certificate).filter(each -> !own.contains(each)).distinct().toList());
+        all.put(Use.CA, trusted);
+        if (identity != null && !identity.clientAuthorities().equals(trusted)) {
+            all.put(Use.CLIENT_CA, identity.clientAuthorities());
+        }
+        return all;
     }
 
     /** Whether the node has a file with revocation lists. */

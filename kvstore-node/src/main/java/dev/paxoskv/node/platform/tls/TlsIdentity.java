@@ -89,6 +89,14 @@ public final class TlsIdentity implements AutoCloseable {
         return keys.credentials().certificate();
     }
 
+    List<X509Certificate> memberAuthorities() {
+        return members.authorities();
+    }
+
+    List<X509Certificate> clientAuthorities() {
+        return clients.authorities();
+    }
+
     /** Returns why this node cannot connect to other members; empty if the usages of its certificate permit that. */
     public Optional<String> missingClientUsage() {
         return NodeCertificate.missingClientUsage(certificate(), options);

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.server.runtime;
 
+import java.nio.file.Path;
 import dev.paxoskv.node.data.storage.StorageListener;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -138,6 +139,13 @@ final class NodeMetrics implements StorageListener, TransportListener, ReplicaLi
     /** Passes on syncs and round trips, for the status of the cluster. */
     void reportTo(Vitals ofNode) {
         vitals = ofNode;
+    }
+
+    /** Reports the size of the volume that has a directory. */
+    void volume(Path directory) {
+        Gauge.builder("paxoskv.space.volume.bytes", () -> directory.toFile().getTotalSpace())
+                .description("Size of the volume")
+                .register(registry);
     }
 
     Vitals vitals() {

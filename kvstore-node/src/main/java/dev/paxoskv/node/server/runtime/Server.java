@@ -108,6 +108,9 @@ public final class Server {
         EtcdMetrics etcdMetrics = new EtcdMetrics();
         NodeMetrics metrics = new NodeMetrics(registry, etcdMetrics);
         CertificateMetrics.register(registry, tls);
+if (!config.engine().equals("memory")) {
+metrics.volume(config.dataDirectory());
+}
         openAccess = new OpenAccessWarning(config, service);
         channels = new PeerChannels(tls);
         node = new ClusterMember(config, tls.scheme(), service, endpoint, watches, channels, metrics, this::fail);
@@ -129,7 +132,8 @@ public final class Server {
                 tls,
                 audit);
         metrics.reportTo(services.overview().connect(node::ask));
-        vitals = metrics.vitals();
+        BackupMetrics.register(registry, services.maintenance()::snapshotSent, services.logPages()::archiverSeen);
+vitals = metrics.vitals();
         vitals.watchSecurity(this::security);
         vitals.watchImpairment(service::impairment);
         HostCheck.start(vitals);
@@ -187,6 +191,7 @@ public final class Server {
                 started.services
                         .logPages()
                         .rememberArchiverIn(config.dataDirectory().resolve("archiver"));
+started.services.maintenance().rememberSnapshotIn(config.dataDirectory().resolve("last-backup"));
             }
             started.leases.start();
             started.peers.start();
@@ -339,7 +344,7 @@ public final class Server {
                         && service.status().isReady()
                         && !service.auth().isEnabled(),
                 tls.certificateExpiry().map(left).orElse(null),
-                tls.revocationsExpiry().map(left).orElse(null));
+                tls.revocationsExpiry().map(left).orElse(null), LoadedCertificates.of(tls));
     }
 
     private void fail(String reason) {

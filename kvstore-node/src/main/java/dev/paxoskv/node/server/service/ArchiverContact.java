@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ArchiverContact {
     static final int LONGEST_ERROR = 500;
 
-    private static final Logger LOG = Logger.getLogger(ArchiverContact.class);
+    
 
     /** An archiver repeats its error every few seconds. A second one that works must not hide it in between. */
     private static final long ERROR_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -30,7 +30,7 @@ final class ArchiverContact {
     private final LongSupplier nanoTime;
     private final InstantSource clock;
     private volatile @Nullable Contact last;
-    private @Nullable Path file;
+    private @Nullable TimeFile file;
     private long saved;
 
     private record Contact(long slot, long time, @Nullable String error, long errorTime) {}
@@ -42,15 +42,12 @@ final class ArchiverContact {
 
     /** Continues with the contact in a file, and keeps later ones there. */
     synchronized void keepIn(Path place) {
-        file = place;
-        try {
-            long age = Math.max(
-                    0, clock.millis() - Files.getLastModifiedTime(place).toMillis());
+        file = new TimeFile(place);
+        file.read().ifPresent(time -> {
+            long age = Math.max(0, clock.millis() - time.toEpochMilli());
             saved = nanoTime.getAsLong() - TimeUnit.MILLISECONDS.toNanos(age);
             last = new Contact(0, saved, null, 0);
-        } catch (IOException _) {
-            // this member has no archiver
-        }
+        });
     }
 
     /** An archiver has stored the log up to a slot. */
@@ -76,18 +73,14 @@ final class ArchiverContact {
         last = contact;
         if (due && file != null) {
             saved = contact.time();
-            try {
-                Files.setLastModifiedTime(Files.write(file, new byte[0]), FileTime.from(clock.instant()));
-            } catch (IOException e) {
-                LOG.debugf("cannot write %s: %s", file, e); // a full volume has its own alarm
-            }
+            file.write(clock.instant());
         }
     }
 
     synchronized void forget() {
         try {
             if (file != null) {
-                Files.deleteIfExists(file);
+                Files.deleteIfExists(file.path());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.server.service;
 
+import java.time.Instant;
 import dev.paxoskv.node.server.replica.LogService;
 import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import java.nio.file.Path;
@@ -54,6 +55,11 @@ public final class LogPages {
     /** Keeps the last contact of an archiver in a file, so that it outlasts a restart. */
     public void rememberArchiverIn(Path file) {
         archiver.keepIn(file);
+    }
+
+    /** When an archiver last reported; the start of 1970 if this member expects none. */
+    public Instant archiverSeen() {
+        return archiver.status().map(known -> Instant.now().minusMillis(known.seenMillisAgo())).orElse(Instant.EPOCH);
     }
 
     /** Takes the error of an archiver, for the alarms. Needs no quorum. */

@@ -1,5 +1,8 @@
 package dev.paxoskv.node.server.service;
 
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import java.time.Instant;
 import dev.paxoskv.node.data.snapshot.Rope;
 import dev.paxoskv.node.data.snapshot.SnapshotStream;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -25,6 +28,8 @@ public final class Maintenance {
     private final SnapshotService snapshots;
     private final NodeAdmin node;
     private final Overview overview;
+    private volatile Instant snapshotSent = Instant.EPOCH;
+    private volatile @Nullable TimeFile snapshotFile;
 
     Maintenance(Access access, SnapshotService snapshots, NodeAdmin node, Overview overview) {
         this.overview = overview;
@@ -120,10 +125,34 @@ public final class Maintenance {
                             access,
                             request.withoutClass(),
                             CallMemory.LARGEST_PART,
-                            () -> Optional.ofNullable(stream.next())
-                                    .map(part -> new SnapshotPart(part, stream.remainingBytes(expectedBytes))),
+                            () -> nextPart(stream, expectedBytes),
                             handle::close));
         });
+    }
+
+    private Optional<SnapshotPart> nextPart(SnapshotStream stream, long expectedBytes) {
+        Rope part = stream.next();
+        if (part == null) {
+            return Optional.empty();
+        }
+        long remainingBytes = stream.remainingBytes(expectedBytes);
+        if (remainingBytes == 0) {
+            snapshotSent = Instant.now();
+            Optional.ofNullable(snapshotFile).ifPresent(file -> file.write(snapshotSent));
+        }
+        return Optional.of(new SnapshotPart(part, remainingBytes));
+    }
+
+    /** When a client last read a snapshot to its end; the start of 1970 if none has. */
+    public Instant snapshotSent() {
+        return snapshotSent;
+    }
+
+    /** Keeps that time in a file, so that it outlasts a restart. */
+    public void rememberSnapshotIn(Path path) {
+        TimeFile file = new TimeFile(path);
+        file.read().ifPresent(time -> snapshotSent = time);
+        snapshotFile = file;
     }
 
     /** The size of a node's data, or of its directory until the data was measured. */

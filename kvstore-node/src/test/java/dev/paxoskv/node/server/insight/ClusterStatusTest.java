@@ -205,7 +205,7 @@ class ClusterStatusTest {
     private static Reported secured(boolean open, int certificateHours, int crlHours) {
         Vitals vitals = new Vitals(() -> 0);
         vitals.watchSecurity(
-                () -> new MemberStatus.Security(open, certificateHours * 3_600_000L, crlHours * 3_600_000L));
+                () -> new MemberStatus.Security(open, certificateHours * 3_600_000L, crlHours * 3_600_000L, List.of()));
         return up(1, 1, vitals);
     }
 

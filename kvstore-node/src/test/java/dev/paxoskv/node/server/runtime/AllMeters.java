@@ -1,5 +1,6 @@
 package dev.paxoskv.node.server.runtime;
 
+import java.time.Instant;
 import dev.paxoskv.node.data.undo.UndoDirectory;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -40,7 +41,9 @@ public final class AllMeters {
         IssuerMetrics.register(registry, "issuer", _ -> 0);
         new RequestMetrics(registry).budget("grpc", "calls", () -> 0, () -> 1);
         CertificateMetrics.register(registry, TestCertificates.NODE.node());
-        MemberId peer = new MemberId(2);
+        BackupMetrics.register(registry, Instant::now, Instant::now);
+metrics.volume(Path.of("."));
+MemberId peer = new MemberId(2);
         metrics.undo(undoHistory());
         metrics.fellBack("a checkpoint is not whole");
         metrics.damaged(7);

@@ -2,6 +2,7 @@ package dev.paxoskv.client.internal.wire;
 
 import static com.fasterxml.jackson.annotation.JsonFormat.Shape.NUMBER;
 
+
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.paxoskv.client.model.Cluster;
 import java.util.List;
@@ -61,9 +62,19 @@ public record MemberStatus(
     public record Security(
             boolean openAccess,
             @JsonFormat(shape = NUMBER) @Nullable Long certificateMillisLeft,
-            @JsonFormat(shape = NUMBER) @Nullable Long crlMillisLeft) {
-        public static final Security UNKNOWN = new Security(false, null, null);
+            @JsonFormat(shape = NUMBER) @Nullable Long crlMillisLeft,
+@Nullable List<Certificate> certificates) {
+        public static final Security UNKNOWN = new Security(false, null, null, null);
     }
+
+    /**
+     * A certificate that the member presents or trusts.
+     *
+     * @param use what it is loaded for
+     * @param fingerprint its SHA-256 in hex
+     * @param expires in RFC 3339
+     */
+    public record Certificate(String use, String subject, String issuer, String fingerprint, String expires) {}
 
     public record RoundTrip(String memberId, double millis) {}
 
