@@ -66,7 +66,9 @@ public final class StatusCommand extends ClientCommand {
             description = "Ask all members that the endpoints know, at their announced HTTP addresses.")
     private boolean wholeCluster;
 
-    @Option(names = "--certificates", description = "List the certificate and the CAs that each member has loaded, in place of the status.")
+    @Option(
+            names = "--certificates",
+            description = "List the certificate and the CAs that each member has loaded, in place of the status.")
     private boolean certificates;
 
     @Mixin
@@ -79,9 +81,9 @@ public final class StatusCommand extends ClientCommand {
     @Override
     public Integer call() {
         List<EndpointStatus> all = ask(endpoints.addresses());
-if (certificates) {
-return listCertificates(all);
-}
+        if (certificates) {
+            return listCertificates(all);
+        }
         ClusterIds clusters = new ClusterIds();
         all.forEach(status -> clusters.add(status.endpoint(), status.cluster().clusterId()));
         if (wholeCluster) {
@@ -109,7 +111,9 @@ return listCertificates(all);
             console.out().flush();
             undo.ifPresent(this::explainReach);
             report.flatMap(known -> new CertificateReport(known.members()).firstExpiry())
-                    .ifPresent(time -> console.err().println("the loaded certificates are valid until " + time + " or later; --certificates lists them"));
+                    .ifPresent(time -> console.err()
+                            .println("the loaded certificates are valid until " + time
+                                    + " or later; --certificates lists them"));
             shown.forEach(this::explainIfNotReady);
             warnOfOpenAccess(shown);
             placements
@@ -128,7 +132,9 @@ return listCertificates(all);
                 .orElseThrow(() -> noMembers(answers))
                 .endpoint();
         CertificateReport report = new CertificateReport(PlacementReport.statusAt(endpoints, node)
-                .orElseThrow(() -> new CommandFailure(ExitCode.UNAVAILABLE, node + " did not return the status of its members; paxoskv diagnose shows why"))
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.UNAVAILABLE,
+                        node + " did not return the status of its members; paxoskv diagnose shows why"))
                 .members());
         output.print(console, report.table(output.isWide()), report::json);
         return report.isComplete() ? ExitCode.OK : ExitCode.UNAVAILABLE;

@@ -21,7 +21,8 @@ public final class ErasureFile {
             known = file.read().map(Erasures::decode).orElse(Erasures.NONE);
         } catch (IOException e) {
             isLost = true;
-            LOG.warnf("cannot read %s, and serves no compacted values until a majority of the members has sent the erasures: %s",
+            LOG.warnf(
+                    "cannot read %s, and serves no compacted values until a majority of the members has sent the erasures: %s",
                     disk.path(file.name()), Causes.of(e));
         }
     }

@@ -27,7 +27,9 @@ record SmallFile(Disk disk, String name, long cluster) {
             if (all.capacity() < FRAME_BYTES || all.getInt(end) != Block.checksum(all.array(), end)) {
                 throw new DamagedSegmentException(disk.path(name), "its checksum is wrong");
             }
-            return all.getLong(0) == cluster ? Optional.of(Arrays.copyOfRange(all.array(), Long.BYTES, end)) : Optional.empty();
+            return all.getLong(0) == cluster
+                    ? Optional.of(Arrays.copyOfRange(all.array(), Long.BYTES, end))
+                    : Optional.empty();
         }
     }
 

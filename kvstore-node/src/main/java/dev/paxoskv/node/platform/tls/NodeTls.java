@@ -1,6 +1,5 @@
 package dev.paxoskv.node.platform.tls;
 
-import java.util.EnumMap;
 import com.google.common.collect.MapMaker;
 import dev.paxoskv.client.internal.tls.CertificateHosts;
 import dev.paxoskv.client.internal.tls.TlsException;
@@ -20,6 +19,7 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -273,7 +273,13 @@ public final class NodeTls implements AutoCloseable {
         List<X509Certificate> own = identity == null ? List.of() : List.of(identity.certificate());
         List<X509Certificate> trusted = peers == null ? List.of() : peers.memberAuthorities();
         all.put(Use.NODE, own);
-        all.put(Use.PEER, identities().map(TlsIdentity::certificate).filter(each -> !own.contains(each)).distinct().toList());
+        all.put(
+                Use.PEER,
+                identities()
+                        .map(TlsIdentity::certificate)
+                        .filter(each -> !own.contains(each))
+                        .distinct()
+                        .toList());
         all.put(Use.CA, trusted);
         if (identity != null && !identity.clientAuthorities().equals(trusted)) {
             all.put(Use.CLIENT_CA, identity.clientAuthorities());

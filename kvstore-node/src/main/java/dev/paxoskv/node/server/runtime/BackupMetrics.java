@@ -10,11 +10,17 @@ final class BackupMetrics {
     private BackupMetrics() {}
 
     static void register(MeterRegistry registry, Supplier<Instant> snapshotSent, Supplier<Instant> archiverSeen) {
-        Gauge.builder("paxoskv.snapshot.sent.timestamp.seconds", () -> snapshotSent.get().getEpochSecond())
-                .description("When this member last sent a whole snapshot to a client, in seconds since 1970; 0 if it never did")
+        Gauge.builder(
+                        "paxoskv.snapshot.sent.timestamp.seconds",
+                        () -> snapshotSent.get().getEpochSecond())
+                .description(
+                        "When this member last sent a whole snapshot to a client, in seconds since 1970; 0 if it never did")
                 .register(registry);
-        Gauge.builder("paxoskv.archiver.report.timestamp.seconds", () -> archiverSeen.get().getEpochSecond())
-                .description("When an archiver last reported to this member, in seconds since 1970; 0 if it expects none")
+        Gauge.builder(
+                        "paxoskv.archiver.report.timestamp.seconds",
+                        () -> archiverSeen.get().getEpochSecond())
+                .description(
+                        "When an archiver last reported to this member, in seconds since 1970; 0 if it expects none")
                 .register(registry);
     }
 }

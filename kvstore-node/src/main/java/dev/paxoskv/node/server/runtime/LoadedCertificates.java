@@ -19,7 +19,8 @@ final class LoadedCertificates {
     static List<MemberStatus.Certificate> of(NodeTls tls) {
         return tls.loaded().entrySet().stream()
                 .flatMap(use -> use.getValue().stream()
-                        .sorted(Comparator.comparing(X509Certificate::getNotBefore).reversed())
+                        .sorted(Comparator.comparing(X509Certificate::getNotBefore)
+                                .reversed())
                         .limit(MOST_FOR_A_USE)
                         .map(certificate -> describe(use.getKey(), certificate)))
                 .toList();

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.server.runtime;
 
-import java.nio.file.Path;
 import dev.paxoskv.node.data.storage.StorageListener;
 import dev.paxoskv.node.paxos.Effect.Role;
 import dev.paxoskv.node.paxos.model.Ballot;
@@ -34,6 +33,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -108,9 +108,9 @@ public final class Server {
         EtcdMetrics etcdMetrics = new EtcdMetrics();
         NodeMetrics metrics = new NodeMetrics(registry, etcdMetrics);
         CertificateMetrics.register(registry, tls);
-if (!config.engine().equals("memory")) {
-metrics.volume(config.dataDirectory());
-}
+        if (!config.engine().equals("memory")) {
+            metrics.volume(config.dataDirectory());
+        }
         openAccess = new OpenAccessWarning(config, service);
         channels = new PeerChannels(tls);
         node = new ClusterMember(config, tls.scheme(), service, endpoint, watches, channels, metrics, this::fail);
@@ -133,7 +133,7 @@ metrics.volume(config.dataDirectory());
                 audit);
         metrics.reportTo(services.overview().connect(node::ask));
         BackupMetrics.register(registry, services.maintenance()::snapshotSent, services.logPages()::archiverSeen);
-vitals = metrics.vitals();
+        vitals = metrics.vitals();
         vitals.watchSecurity(this::security);
         vitals.watchImpairment(service::impairment);
         HostCheck.start(vitals);
@@ -191,7 +191,9 @@ vitals = metrics.vitals();
                 started.services
                         .logPages()
                         .rememberArchiverIn(config.dataDirectory().resolve("archiver"));
-started.services.maintenance().rememberSnapshotIn(config.dataDirectory().resolve("last-backup"));
+                started.services
+                        .maintenance()
+                        .rememberSnapshotIn(config.dataDirectory().resolve("last-backup"));
             }
             started.leases.start();
             started.peers.start();
@@ -344,7 +346,8 @@ started.services.maintenance().rememberSnapshotIn(config.dataDirectory().resolve
                         && service.status().isReady()
                         && !service.auth().isEnabled(),
                 tls.certificateExpiry().map(left).orElse(null),
-                tls.revocationsExpiry().map(left).orElse(null), LoadedCertificates.of(tls));
+                tls.revocationsExpiry().map(left).orElse(null),
+                LoadedCertificates.of(tls));
     }
 
     private void fail(String reason) {

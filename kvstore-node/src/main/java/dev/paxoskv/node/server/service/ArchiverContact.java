@@ -5,12 +5,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ArchiverContact {
     static final int LONGEST_ERROR = 500;
-
-    
 
     /** An archiver repeats its error every few seconds. A second one that works must not hide it in between. */
     private static final long ERROR_NANOS = TimeUnit.SECONDS.toNanos(30);

@@ -1,9 +1,9 @@
 package dev.paxoskv.node.server.service;
 
-import java.time.Instant;
 import dev.paxoskv.node.server.replica.LogService;
 import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 
@@ -59,7 +59,9 @@ public final class LogPages {
 
     /** When an archiver last reported; the start of 1970 if this member expects none. */
     public Instant archiverSeen() {
-        return archiver.status().map(known -> Instant.now().minusMillis(known.seenMillisAgo())).orElse(Instant.EPOCH);
+        return archiver.status()
+                .map(known -> Instant.now().minusMillis(known.seenMillisAgo()))
+                .orElse(Instant.EPOCH);
     }
 
     /** Takes the error of an archiver, for the alarms. Needs no quorum. */

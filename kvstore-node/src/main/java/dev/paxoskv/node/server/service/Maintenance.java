@@ -1,8 +1,5 @@
 package dev.paxoskv.node.server.service;
 
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.time.Instant;
 import dev.paxoskv.node.data.snapshot.Rope;
 import dev.paxoskv.node.data.snapshot.SnapshotStream;
 import dev.paxoskv.node.paxos.model.ClusterId;
@@ -15,11 +12,14 @@ import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.server.replica.SnapshotService;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Reply;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The store as a whole, and this node. */
 public final class Maintenance {

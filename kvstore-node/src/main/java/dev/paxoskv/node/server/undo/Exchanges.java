@@ -72,16 +72,16 @@ final class Exchanges {
             heard.add(member);
             if (isMajority(heard)) {
                 erasures.recovered();
-reached.complete(true);
+                reached.complete(true);
             }
         };
         if (!erasures.isLost()) {
-count.accept(around.self());
-}
+            count.accept(around.self());
+        }
         CompletableFuture<?>[] calls = ask().stream()
                 .map(call -> call.thenAccept(response -> {
                     // one that has not stored what it knows may have lost its file
-if (response.isReached && (response.answer == null || response.hasStored())) {
+                    if (response.isReached && (response.answer == null || response.hasStored())) {
                         count.accept(response.member.id());
                     }
                 }))

@@ -109,9 +109,9 @@ public final class UndoHistory implements Expendable, AutoCloseable {
             isLoaded = true;
         }
         if (erasures.isLost()) {
-var _ = exchanges.withMajority();
-}
-return keeper.step();
+            var _ = exchanges.withMajority();
+        }
+        return keeper.step();
     }
 
     @Override
@@ -195,7 +195,9 @@ return keeper.step();
         return exchanges.withMajority().thenAccept(isReached -> {
             if (!isReached) {
                 throw Failures.notServing(
-                        erasures.isLost() ? "the file undo-history/erasures of this member is damaged, and no majority of the members can replace it. Stop the member, delete the file, start it, and repeat your erasures" : "this member cannot ask a majority of the members which old values are erased");
+                        erasures.isLost()
+                                ? "the file undo-history/erasures of this member is damaged, and no majority of the members can replace it. Stop the member, delete the file, start it, and repeat your erasures"
+                                : "this member cannot ask a majority of the members which old values are erased");
             }
         });
     }

@@ -1,6 +1,5 @@
 package dev.paxoskv.node.server.runtime;
 
-import java.time.Instant;
 import dev.paxoskv.node.data.undo.UndoDirectory;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -20,6 +19,7 @@ import dev.paxoskv.node.server.undo.UndoOptions;
 import dev.paxoskv.node.server.watch.Watches;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -42,8 +42,8 @@ public final class AllMeters {
         new RequestMetrics(registry).budget("grpc", "calls", () -> 0, () -> 1);
         CertificateMetrics.register(registry, TestCertificates.NODE.node());
         BackupMetrics.register(registry, Instant::now, Instant::now);
-metrics.volume(Path.of("."));
-MemberId peer = new MemberId(2);
+        metrics.volume(Path.of("."));
+        MemberId peer = new MemberId(2);
         metrics.undo(undoHistory());
         metrics.fellBack("a checkpoint is not whole");
         metrics.damaged(7);

@@ -322,9 +322,9 @@ class UndoHistoryTest {
         other.start();
         first().step();
         other.losePower();
-first().start();
-first().step();
-down.undo.learnErasures().join();
+        first().start();
+        first().step();
+        down.undo.learnErasures().join();
         first().undo.learnErasures().join();
         assertPlansSince(first(), 3);
     }

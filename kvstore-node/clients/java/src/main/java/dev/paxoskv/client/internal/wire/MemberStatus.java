@@ -2,7 +2,6 @@ package dev.paxoskv.client.internal.wire;
 
 import static com.fasterxml.jackson.annotation.JsonFormat.Shape.NUMBER;
 
-
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.paxoskv.client.model.Cluster;
 import java.util.List;
@@ -63,7 +62,7 @@ public record MemberStatus(
             boolean openAccess,
             @JsonFormat(shape = NUMBER) @Nullable Long certificateMillisLeft,
             @JsonFormat(shape = NUMBER) @Nullable Long crlMillisLeft,
-@Nullable List<Certificate> certificates) {
+            @Nullable List<Certificate> certificates) {
         public static final Security UNKNOWN = new Security(false, null, null, null);
     }
 
