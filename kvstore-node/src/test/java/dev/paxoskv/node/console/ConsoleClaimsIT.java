@@ -8,6 +8,7 @@ import dev.paxoskv.etcd.AuthUserAddRequest;
 import dev.paxoskv.etcd.UserAddOptions;
 import dev.paxoskv.node.cluster.Member;
 import dev.paxoskv.node.cluster.TestCluster;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -288,6 +289,29 @@ class ConsoleClaimsIT extends ConsoleTestBase {
         browser.evaluate("window.release()");
         browser.awaitText(".toast", "The revert has ended. Reverted 300 keys.");
         assertThat(asksBeforeLeaving()).isFalse();
+    }
+
+    @Test
+    void listsAllWaitersOfALockWithALongName() {
+        String lock = "queue" + "-long".repeat(60);
+        List<String> leases = IntStream.range(0, 9).mapToObj(i -> "a" + i).toList();
+        for (String lease : leases) {
+            api.send("POST", "leases", JsonObject.of("ttl", 3600, "id", lease).encode());
+            api.put(lock + "/" + lease + "?lease=" + lease, "");
+        }
+        open("leases");
+        browser.awaitText("#locks", "8 waiting");
+        assertThat(browser.text("#locks td.wide")).doesNotContain("a0");
+        assertThat(
+                        browser.evaluate(
+                                "const box = document.querySelector('#locks .scrolls'); return box.scrollWidth <= box.clientWidth"))
+                .isEqualTo("true");
+
+        browser.click("#locks a", "show all");
+
+        browser.awaitText("#locks", "waiter 8");
+        leases.forEach(lease -> api.send("DELETE", "leases/" + lease, ""));
+        browser.awaitText("#locks", "This lock is free");
     }
 
     @Test
