@@ -278,8 +278,8 @@ public record ClusterStatus(
                 member,
                 "unreachable",
                 "is not reachable from " + node.name() + ": " + reason + ".",
-                "Check that it runs, and that " + member.peerAddress()
-                        + " can be reached. Its log says if its version or its certificate is rejected. If its data is lost, replace the member.");
+                "Check that it runs and is not frozen, and that " + node.name() + " can reach " + member.peerAddress()
+ + ". If you give diagnose its endpoint too, the member can name its fault. Its log says if its version or its certificate is rejected. If its data is lost, replace the member.");
     }
 
     private static boolean isFull(MemberStatus status) {

@@ -32,6 +32,9 @@ public final class Detours implements ServerInterceptor {
     /** With three endpoints, one call in 59,000 returns so often by chance. The client gives up after 100 attempts. */
     static final int MOST_DETOURS = 10;
 
+    /** A client takes its endpoints in turn, so without other calls, a request returns only after it has tried all of them. */
+    private static final int MOST_DETOURS_OF_ONLY_CALL = 2;
+
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
     /** Long enough to tell the deadline of a returning call from that of an equal new one. */
@@ -117,9 +120,10 @@ public final class Detours implements ServerInterceptor {
         long now = System.nanoTime();
         long end = deadline == null ? ReturningCalls.NO_DEADLINE : now + deadline.timeRemaining(TimeUnit.NANOSECONDS);
         int detours = returning.arrived(attempt, end, now);
-        if (lone.contains(call.connection(), now)) {
+        boolean isOnlyCall = call.getMethodDescriptor().getType().serverSendsOneMessage() && !returning.hasAnyOf(call.connection());
+if (lone.contains(call.connection(), now)) {
             call.movable(false);
-        } else if (detours >= MOST_DETOURS) {
+        } else if (detours >= (isOnlyCall ? MOST_DETOURS_OF_ONLY_CALL : MOST_DETOURS)) {
             lone.stayed(call.connection(), now);
             call.movable(false);
         } else {

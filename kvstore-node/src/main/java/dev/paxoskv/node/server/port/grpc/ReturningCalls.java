@@ -1,5 +1,7 @@
 package dev.paxoskv.node.server.port.grpc;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +30,7 @@ final class ReturningCalls {
 
     private final Map<Call, NavigableSet<SentBack>> byCall = new HashMap<>();
     private final SequencedSet<SentBack> byAge = new LinkedHashSet<>();
+    private final Multiset<Object> connections = HashMultiset.create();
     private long numbers;
 
     /** What the attempts of a call have in common, except the deadline. */
@@ -47,11 +50,17 @@ final class ReturningCalls {
         return first.times;
     }
 
+    /** Whether calls of a connection were lately sent back, and have not returned. */
+    synchronized boolean hasAnyOf(Object connection) {
+        return connections.contains(connection);
+    }
+
     /** Remembers that a call has now been sent back this many times. */
     synchronized void sentBack(Call call, long deadline, int times, long now) {
         SentBack sent = new SentBack(call, deadline, ++numbers, times, now);
         byCall.computeIfAbsent(call, _ -> new TreeSet<>(BY_DEADLINE)).add(sent);
         byAge.add(sent);
+        connections.add(call.connection);
         forgetOld(now);
     }
 
@@ -63,6 +72,7 @@ final class ReturningCalls {
 
     private void forget(SentBack sent) {
         byAge.remove(sent);
+        connections.remove(sent.call.connection);
         byCall.computeIfPresent(sent.call, (_, equal) -> {
             equal.remove(sent);
             return equal.isEmpty() ? null : equal;
