@@ -2332,7 +2332,10 @@ class _Follower:
         return None
 
     def _open(self, request: _Request) -> _Answer:
-        answer = self._transport.send(replace(request, doubt=lambda each: self._is_foreign(each.cluster))).checked()
+        answer = self._transport.send(replace(request, doubt=lambda each: self._is_foreign(each.cluster)))
+        if answer.code == "compacted":  # a restored cluster lacks the revision whatever its retention is
+            self._require_cluster(answer.cluster)
+        answer = answer.checked()
         if answer.stream is None:
             raise answer.unexpected("is no stream of events")
         try:

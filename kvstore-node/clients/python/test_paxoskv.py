@@ -451,6 +451,20 @@ class WatchTest(WithNode):
         self.node.fault = lambda method, path: problem(503, "not_serving")
         self.assertRaisesRegex(Compacted, "cluster 0b", next, changes)
 
+    def test_a_watch_tells_a_restore_from_a_compaction(self) -> None:
+        status, headers, body = problem(410, "compacted")
+        for cluster, message in ("0b", "began in cluster 0a, but reached cluster 0b"), ("0a", r"\(HTTP 410\)"):
+            with self.subTest(cluster):
+                start = 200, {"X-KV-Cluster-Id": "0a"}, self.event(3, self.put("a", "1"))
+                answers = iter([start])
+                gone = status, {**headers, "X-KV-Cluster-Id": cluster}, body
+                self.node.fault = lambda method, path, answers=answers, gone=gone: next(answers, gone)
+
+                changes = Client(self.node.url).watch("a")
+
+                self.assertEqual(3, next(changes).revision)
+                self.assertRaisesRegex(Compacted, message, next, changes)
+
     def test_a_compacted_revision_ends_a_watch(self) -> None:
         self.node.fault = lambda method, path: problem(410, "compacted")
         with self.assertRaises(Compacted):

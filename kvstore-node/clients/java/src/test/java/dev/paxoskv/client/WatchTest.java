@@ -106,6 +106,19 @@ class WatchTest extends TwoNodes {
     }
 
     @Test
+    void tellsARestoreFromACompaction() {
+        String before = response(200, "X-KV-Cluster-Id: 0a", "{'revision':'4'}");
+        String gone = "{'code':'compacted','detail':'raise the retention'}";
+        first.answers(before, response(410, "X-KV-Cluster-Id: 0a", gone));
+        assertThatThrownBy(() -> next(kv.watch(Keys.of("a")))).hasMessageContaining("retention");
+
+        first.answers(before, response(410, "X-KV-Cluster-Id: 0b", gone));
+        assertThatThrownBy(() -> next(kv.watch(Keys.of("a"))))
+                .isInstanceOf(CompactedException.class)
+                .hasMessageContaining("cluster 0b");
+    }
+
+    @Test
     void limitsAnEvent() {
         first.answers(AT_4, STREAM + "data: " + "x".repeat(200));
 

@@ -122,6 +122,10 @@ public final class EventStream {
         try {
             return client.stream(route, client.routes().forCluster(resumed), (reply, http) -> {
                 try {
+                    if (reply.status() == 410) { // a restored cluster lacks the revision whatever its retention is
+                        requireSameCluster(
+                                route.endpoint(), reply.headers().getOrDefault(Routes.CLUSTER_HEADER, cluster));
+                    }
                     if (reply.status() != 200) {
                         byte[] problem = reply.body().readNBytes(LONGEST_PROBLEM);
                         rejections.add(
