@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("unused") // picocli sets the fields
 public final class ArchiveInput {
     static final String LOCATION = "A directory, or s3://BUCKET/PREFIX.";
-    static final String CHECK_SNAPSHOT = "To verify and describe a snapshot, run 'paxoskv snapshot status'";
+    private static final String CHECK_SNAPSHOT = "To verify and describe a snapshot, run 'paxoskv snapshot status'";
     static final String POINT = "a revision, a time such as 10:42 or 2026-03-01T10:42:00Z, or a distance such as -5m";
 
     @Parameters(
@@ -61,11 +61,20 @@ public final class ArchiveInput {
      * @param instead names the command for a snapshot
      */
     <T> T useArchive(Console console, String instead, BackupInput.Use<Archive, T> use) {
+        return useArchive(console, instead, false, use);
+    }
+
+    /** The same for a check. One that limits the age means the running cluster, also after a restore. */
+    <T> T checkArchive(Console console, Duration maxAge, BackupInput.Use<Archive, T> use) {
+        return useArchive(console, CHECK_SNAPSHOT, !maxAge.isZero(), use);
+    }
+
+    private <T> T useArchive(Console console, String instead, boolean current, BackupInput.Use<Archive, T> use) {
         BackupInput input = of(console);
         input.location().snapshot().ifPresent(file -> {
             throw new CommandFailure(ExitCode.ERROR, file + " is a single file, not an archive. " + instead);
         });
-        return input.useArchive(use);
+        return input.useArchive(current, use);
     }
 
     /** Returns the encryption of the newest snapshot; empty if it cannot be read, for example without the permission. */

@@ -61,7 +61,7 @@ final class ArchiveStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return input.useArchive(console, ArchiveInput.CHECK_SNAPSHOT, archive -> {
+        return input.checkArchive(console, maxAge.or(Duration.ZERO), archive -> {
             Optional<Encryption> encryption = input.encryptionOf(archive);
             List<String> lines = lines(archive);
             lines.add("encryption  "

@@ -53,7 +53,7 @@ final class ArchiveVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return input.useArchive(console, ArchiveInput.CHECK_SNAPSHOT, archive -> {
+        return input.checkArchive(console, maxAge.or(DEFAULT_MAX_AGE), archive -> {
             long opened = System.currentTimeMillis();
             Verification result = archive.verify(work.path());
             output.print(console, lines(archive, result), () -> json(archive, result));

@@ -44,7 +44,7 @@ public record BackupInput(
     public <T> T use(KeyRange range, WorkDirectory work, HashCheckOption hashCheck, Use<Backup, T> use) {
         Optional<SnapshotLocation> file = location.snapshot();
         if (file.isEmpty()) {
-            return useArchive(use::of);
+            return useArchive(false, use::of);
         }
         String wanted = cluster == null || cluster.equals(LoadedSnapshot.ETCD)
                 ? cluster
@@ -78,13 +78,18 @@ public record BackupInput(
         return origin.equals(LoadedSnapshot.ETCD) ? origin : "cluster " + origin;
     }
 
-    /** Opens an archive. */
-    <T> T useArchive(Use<Archive, T> use) {
+    /**
+     * Opens an archive.
+     *
+     * @param current whether the archive of a restored cluster is meant, if no cluster is named
+     */
+    <T> T useArchive(boolean current, Use<Archive, T> use) {
         Optional<ClusterId> wanted = Optional.ofNullable(cluster).map(BackupInput::clusterId);
         try (ArchiveStore store = location.openToRead(keys)) {
             try {
+                Optional<ClusterId> chosen = current && wanted.isEmpty() ? Archive.successor(store) : wanted;
                 return use.of(
-                        Archive.open(store, wanted, warning -> console.err().println("warning: " + warning)));
+                        Archive.open(store, chosen, warning -> console.err().println("warning: " + warning)));
             } catch (IOException e) {
                 throw new CommandFailure(ExitCode.ERROR, "cannot read " + store + ": " + Causes.of(e));
             }

@@ -17,12 +17,18 @@ final class MaxAge {
             paramLabel = "DURATION",
             converter = Quantities.Time.class,
             description = "Exit with 1 if the newest restorable time is older than this, such as 5m; 0s for no"
-                    + " limit (default: 1h for 'verify', and no limit for 'status').")
+                    + " limit (default: 1h for 'verify', and no limit for 'status'). With a limit, the command chooses"
+                    + " the archive of a restored cluster, if all others in LOCATION ended before it began.")
     private @Nullable Duration given;
+
+    /** Returns the limit; zero for none. */
+    Duration or(Duration byDefault) {
+        return Objects.requireNonNullElse(given, byDefault);
+    }
 
     /** Measures the age at the time of the listing, because a replay can take longer than the limit. */
     void check(Archive archive, long listedMillis, Duration byDefault) {
-        Duration limit = Objects.requireNonNullElse(given, byDefault);
+        Duration limit = or(byDefault);
         Duration age = Duration.ofMillis(listedMillis - archive.catalog().endMillis());
         // An end in the future comes from a wrong clock, and would hide a stop until then.
         if (!limit.isZero() && age.abs().compareTo(limit) > 0) {

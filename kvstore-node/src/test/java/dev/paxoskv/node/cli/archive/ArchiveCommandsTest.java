@@ -25,6 +25,7 @@ import dev.paxoskv.node.tools.backup.location.ArchiveLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -215,6 +216,32 @@ class ArchiveCommandsTest {
             assertThat(stale.text()).contains(local(4) + " (");
             assertFails(stale, ExitCode.ERROR, "but --max-age is 1h");
             assertThat(run(command, "--max-age", "36500d").exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void aCheckOfTheAgeFollowsARestoreButChoosesNoneOfTwoRunningClusters() throws IOException {
+        archiveAnother(2, Duration.ofHours(1));
+        for (String command : List.of("status", "verify")) {
+            CommandLineRun check = run(command, "--max-age", "36500d");
+            assertThat(check.text()).contains("cluster     0000000000000002");
+            assertThat(check.exitCode()).isZero();
+            assertFails(run(command, "--max-age", "1h"), ExitCode.ERROR, "but --max-age is 1h");
+            assertFails(run(command, "--max-age", "0s"), ExitCode.ERROR, "several clusters");
+        }
+        assertFails(restore(), ExitCode.ERROR, "several clusters");
+
+        archiveAnother(3, Duration.ofHours(1));
+        assertFails(run("status", "--max-age", "36500d"), ExitCode.ERROR, "several clusters");
+    }
+
+    private void archiveAnother(long id, Duration later) throws IOException {
+        ArchivedCluster other = ArchivedCluster.withId(id);
+        other.pass(later);
+        try (ArchiveStore store = new ArchiveLocation.InDirectory(directory.resolve("archive")).open()) {
+            Archiving archiving = new Archiving(other, store);
+            archiving.step();
+            archiving.write(put("a", "1"));
         }
     }
 

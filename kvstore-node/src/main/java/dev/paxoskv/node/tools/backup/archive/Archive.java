@@ -6,7 +6,9 @@ import dev.paxoskv.node.platform.input.Times;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -67,6 +69,33 @@ public final class Archive implements Backup {
                 .sorted()
                 .map(name -> new ClusterId(Long.parseUnsignedLong(name, 16)))
                 .toList();
+    }
+
+    /**
+     * Returns the cluster whose archive begins after all others have ended, as after a restore. Empty if the store has fewer
+     * than two, or if several clusters may be running.
+     */
+    public static Optional<ClusterId> successor(ArchiveStore store) throws IOException {
+        List<ClusterId> found = clusters(store);
+        Map<ClusterId, List<RestoreWindow>> windows = new HashMap<>();
+        try {
+            for (ClusterId cluster : found.size() > 1 ? found : List.<ClusterId>of()) {
+                windows.put(
+                        cluster, Catalog.of(new ArchiveFiles(store, cluster)).windows());
+            }
+        } catch (ArchiveException _) {
+            return Optional.empty(); // open lists the clusters, with this error
+        }
+        if (windows.values().stream().anyMatch(List::isEmpty)) {
+            return Optional.empty();
+        }
+        return windows.entrySet().stream()
+                .filter(last -> windows.entrySet().stream()
+                        .filter(other -> !other.getKey().equals(last.getKey()))
+                        .allMatch(other -> other.getValue().getLast().toMillis()
+                                < last.getValue().getFirst().fromMillis()))
+                .map(Map.Entry::getKey)
+                .findAny();
     }
 
     /** Returns a line for each cluster, with the times that its archive has. */
