@@ -68,6 +68,11 @@ final class LeaseCommands {
         return reply(List.of());
     }
 
+    /** Revokes as many leases as can expire with one command. */
+    void revokeSome() {
+        leases.all().stream().limit(MAX_EXPIRED_LEASES).toList().forEach(this::end);
+    }
+
     private Reply keep(List<Long> ids) {
         List<Long> ttls = new ArrayList<>(ids.size());
         for (long id : ids) {

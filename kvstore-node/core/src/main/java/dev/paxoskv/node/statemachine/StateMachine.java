@@ -132,6 +132,16 @@ public final class StateMachine {
                 : executor.execute(operation);
     }
 
+    /**
+     * Revokes some leases outside the log, for the state of a new cluster that has no other member yet.
+     *
+     * @return whether leases are left
+     */
+    public boolean revokeSomeLeases() {
+        new LeaseCommands(revisions, leases).revokeSome();
+        return leases.size() > 0;
+    }
+
     /** The revision after the last command, even if its slot is not finished. */
     public long revision() {
         return revisions.current();

@@ -5,6 +5,7 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.OutputFile;
 import dev.paxoskv.node.data.recovery.AlreadyCreated;
+import dev.paxoskv.node.data.recovery.Continuation;
 import dev.paxoskv.node.data.recovery.Created;
 import dev.paxoskv.node.data.recovery.FirstMember;
 import dev.paxoskv.node.data.recovery.KeptData;
@@ -79,6 +80,12 @@ public final class RestoreOptions {
             description = "Also write the JSON result to this file. Default: $PAXOSKV_RESULT_FILE.")
     private @Nullable OutputFile resultFile;
 
+    @Option(
+            names = "--drop-leases",
+            description = "Revoke all leases, which deletes their keys: locks, elections, registrations and keys with a"
+                    + " TTL. Stop the owners of locks first, because others can take the locks at once.")
+    private boolean dropsLeases;
+
     @Mixin
     private FoundingOptions founding = new FoundingOptions();
 
@@ -125,6 +132,7 @@ public final class RestoreOptions {
         RevisionBump bump = founding.bump();
         FirstMember only =
                 founding.founder(new FoundingOptions.MemberOptions(name, peer, http, grpc), Optional.empty());
+        Continuation live = dropsLeases ? Continuation.LIVE_WITHOUT_LEASES : Continuation.LIVE;
         Reader restore = new Reader() {
             @Override
             public void read(Consumer<SnapshotSink> state) {
@@ -139,7 +147,7 @@ public final class RestoreOptions {
                         checkQuorum(only, header.latestConfiguration().members());
                     }
                 };
-                report(console, Restore.run(checked, founding.engine(), directory, only, cluster, bump));
+                report(console, Restore.run(checked, founding.engine(), directory, only, cluster, bump, live));
             }
 
             @Override
@@ -147,7 +155,7 @@ public final class RestoreOptions {
                 checkQuorum(only, List.of());
                 RevisionBump ofEtcd =
                         snapshot.alarms().stream().anyMatch(EtcdAlarm::isFence) ? founding.bumpOfLastState() : bump;
-                report(console, Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, ofEtcd));
+                report(console, Restore.fromEtcd(snapshot, founding.engine(), directory, only, cluster, ofEtcd, live));
             }
 
             @Override
@@ -155,6 +163,9 @@ public final class RestoreOptions {
                 if (founding.bumpOfLastState().addedTo(0) != 0) {
                     throw new CommandFailure(
                             ExitCode.USAGE, "--follow keeps the revisions of etcd: omit --bump-revision");
+                }
+                if (dropsLeases) {
+                    throw new CommandFailure(ExitCode.USAGE, "--follow keeps the leases of etcd: omit --drop-leases");
                 }
                 checkQuorum(only, List.of());
                 RestoreResult restored = Restore.following(snapshot, founding.engine(), directory, only, cluster);

@@ -10,6 +10,7 @@ import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.Genesis;
 import dev.paxoskv.node.statemachine.FollowState;
+import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.StateRestorer;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.store.StateSink;
@@ -36,6 +37,7 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     private final ClusterId cluster;
     private final RevisionBump bump;
     private final boolean follows;
+    private final boolean dropsLeases;
     private long addedRevisions;
     private @Nullable Genesis genesis;
     private @Nullable StateInstall install;
@@ -48,11 +50,12 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
      * @param founder the only member
      * @param cluster the new cluster's id
      * @param bump raises the revision
-     * @param follows whether a state of etcd starts to follow it, and one of PaxosKV keeps its phase and its fence;
-     *     otherwise it is live
+     * @param continuation what becomes of the state
      */
-    ClusterCreator(NodeStorage storage, FirstMember founder, ClusterId cluster, RevisionBump bump, boolean follows) {
-        this.follows = follows;
+    ClusterCreator(
+            NodeStorage storage, FirstMember founder, ClusterId cluster, RevisionBump bump, Continuation continuation) {
+        follows = continuation == Continuation.FOLLOWING;
+        dropsLeases = continuation == Continuation.LIVE_WITHOUT_LEASES;
         this.bump = bump;
         this.storage = storage;
         this.founder = founder;
@@ -139,7 +142,25 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
             throw notBegun();
         }
         install.complete(slot, new TreeMap<>());
+        if (dropsLeases) {
+            revokeLeases(slot);
+        }
         return storage.state().size();
+    }
+
+    /** Saves the state at intervals, so that many deletions do not fill the memory. */
+    private void revokeLeases(long slot) {
+        StateMachine machine = new StateMachine(storage.state(), Limits.DEFAULT);
+        long before = machine.revision();
+        for (boolean more = true; more; ) {
+            more = machine.revokeSomeLeases();
+            machine.finishSlot(slot);
+            if (!more || storage.wantsCheckpoint()) {
+                machine.saveMeta();
+                storage.checkpoint(slot).join();
+            }
+        }
+        addedRevisions += machine.revision() - before;
     }
 
     private Created founded(Origin origin) {

@@ -172,7 +172,7 @@ public final class QuorumLoss implements AutoCloseable {
                     + survivor.genesis().cluster());
         }
         // a copy must not start to accept writes beside its etcd
-        Created founded = Replacement.build(held, engine, founder, cluster, bump, true, this::moveTo);
+        Created founded = Replacement.build(held, engine, founder, cluster, bump, Continuation.FOLLOWING, this::moveTo);
         Optional<Path> kept = held.replace();
         kept.ifPresent(this::describe);
         return new Recovery(founded, survivor, kept);

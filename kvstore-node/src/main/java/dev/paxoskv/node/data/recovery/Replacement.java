@@ -25,10 +25,10 @@ final class Replacement {
             FirstMember founder,
             ClusterId cluster,
             RevisionBump bump,
-            boolean follows,
+            Continuation continuation,
             SnapshotOrigin<E> origin)
             throws E {
-        return buildWith(held, engine, founder, cluster, bump, follows, (Content<E>) foundation -> {
+        return buildWith(held, engine, founder, cluster, bump, continuation, (Content<E>) foundation -> {
             origin.readInto(foundation);
             return foundation.complete();
         });
@@ -41,10 +41,10 @@ final class Replacement {
             FirstMember founder,
             ClusterId cluster,
             RevisionBump bump,
-            boolean follows,
+            Continuation continuation,
             EtcdSnapshot snapshot)
             throws IOException {
-        return buildWith(held, engine, founder, cluster, bump, follows, (Content<IOException>) foundation -> {
+        return buildWith(held, engine, founder, cluster, bump, continuation, (Content<IOException>) foundation -> {
             EtcdSummary read = snapshot.readInto(foundation.beginImport(), Limits.DEFAULT, FIRST_SLOT);
             return foundation.complete(read, FIRST_SLOT);
         });
@@ -61,7 +61,7 @@ final class Replacement {
             FirstMember founder,
             ClusterId cluster,
             RevisionBump bump,
-            boolean follows,
+            Continuation continuation,
             Content<E> content)
             throws E {
         boolean built = false;
@@ -69,7 +69,7 @@ final class Replacement {
             Created founded;
             Path building = held.beginReplacement();
             try (NodeStorage fresh = engine.open(building, StorageOptions.defaults());
-                    ClusterCreator foundation = new ClusterCreator(fresh, founder, cluster, bump, follows)) {
+                    ClusterCreator foundation = new ClusterCreator(fresh, founder, cluster, bump, continuation)) {
                 fresh.space().stopWaiting(); // on a full volume, the command must fail
                 founded = content.fill(foundation);
             }

@@ -30,6 +30,7 @@ public final class Restore {
      * @param founder the new cluster's only member
      * @param cluster the new cluster's id
      * @param bump raises the revision
+     * @param continuation whether the leases stay
      * @return the new cluster
      * @throws dev.paxoskv.node.data.snapshot.SnapshotException if the snapshot is damaged, or not for this build
      * @throws StorageException if the directory holds anything else, or cannot be written
@@ -41,7 +42,8 @@ public final class Restore {
             Path directory,
             FirstMember founder,
             ClusterId cluster,
-            RevisionBump bump)
+            RevisionBump bump,
+            Continuation continuation)
             throws E {
         return run(engine, directory, cluster, (Builder<E>) held -> {
             boolean wasEmpty = held.content() == HeldDirectory.Content.EMPTY;
@@ -52,7 +54,7 @@ public final class Restore {
                 refused.set(false);
             }));
             try {
-                return Replacement.build(held, engine, founder, cluster, bump, false, checked);
+                return Replacement.build(held, engine, founder, cluster, bump, continuation, checked);
             } finally {
                 if (wasEmpty && refused.get()) {
                     held.abandonReplacement();
@@ -73,18 +75,19 @@ public final class Restore {
             Path directory,
             FirstMember founder,
             ClusterId cluster,
-            RevisionBump bump)
+            RevisionBump bump,
+            Continuation continuation)
             throws IOException {
         return run(engine, directory, cluster, (Builder<IOException>)
-                held -> Replacement.build(held, engine, founder, cluster, bump, false, snapshot));
+                held -> Replacement.build(held, engine, founder, cluster, bump, continuation, snapshot));
     }
 
     /** The same for a cluster that follows that etcd until a cut-over. */
     public static RestoreResult following(
             EtcdSnapshot snapshot, StorageEngine engine, Path directory, FirstMember founder, ClusterId cluster)
             throws IOException {
-        return run(engine, directory, cluster, (Builder<IOException>)
-                held -> Replacement.build(held, engine, founder, cluster, RevisionBump.NONE, true, snapshot));
+        return run(engine, directory, cluster, (Builder<IOException>) held ->
+                Replacement.build(held, engine, founder, cluster, RevisionBump.NONE, Continuation.FOLLOWING, snapshot));
     }
 
     /**

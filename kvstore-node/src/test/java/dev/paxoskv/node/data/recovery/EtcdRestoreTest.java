@@ -44,7 +44,8 @@ class EtcdRestoreTest {
         Path from = EtcdSnapshots.in(temporary, version);
         Created founded;
         try (EtcdSnapshot etcd = EtcdSnapshot.open(from)) {
-            founded = (Created) Restore.fromEtcd(etcd, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE);
+            founded = (Created)
+                    Restore.fromEtcd(etcd, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE, Continuation.LIVE);
         }
         assertThat(founded.origin().revision()).isEqualTo(13);
         assertThat(founded.origin().keys()).isEqualTo(114);

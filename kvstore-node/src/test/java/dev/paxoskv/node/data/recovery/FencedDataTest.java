@@ -34,7 +34,8 @@ class FencedDataTest {
                 directory,
                 FOUNDER,
                 RESTORED,
-                RevisionBump.NONE);
+                RevisionBump.NONE,
+                Continuation.LIVE);
         try (SingleNode node = new SingleNode(directory)) {
             assertThat(node.write(PUT)).isInstanceOf(Reply.PutReply.class);
             node.write(new SetFence(1, true));

@@ -81,8 +81,8 @@ class RestoreTest {
         try (Backup backup = Backup.of(temporary.resolve("from"), 500)) {
             Path to = temporary.resolve("to");
             long next = backup.view().revision() + 1000;
-            Created founded =
-                    (Created) Restore.run(reading(backup.file()), Cluster.ENGINE, to, FOUNDER, NEW, _ -> 1000);
+            Created founded = (Created)
+                    Restore.run(reading(backup.file()), Cluster.ENGINE, to, FOUNDER, NEW, _ -> 1000, Continuation.LIVE);
             assertThat(founded.origin().revision()).isEqualTo(next);
             try (SingleNode node = new SingleNode(to);
                     Watches watches = new Watches(() -> view(node))) {
@@ -152,7 +152,8 @@ class RestoreTest {
             assertThatThrownBy(() -> restore(Arrays.copyOf(backup.file(), backup.file().length / 2), failed))
                     .isInstanceOf(SnapshotException.class);
             for (Path to : List.of(empty, failed)) {
-                assertThatThrownBy(() -> Restore.run(refusing, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE))
+                assertThatThrownBy(() -> Restore.run(
+                                refusing, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE, Continuation.LIVE))
                         .hasMessage("the old cluster serves");
             }
 
@@ -195,11 +196,17 @@ class RestoreTest {
             SnapshotOrigin<RuntimeException> unread = _ -> {
                 throw new AssertionError("unexpected read of the snapshot");
             };
-            assertThat(Restore.run(unread, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE))
+            assertThat(Restore.run(unread, Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE, Continuation.LIVE))
                     .isEqualTo(new AlreadyCreated(founded.genesis(), founded.member(), false));
             assertThat(DirectoryContent.of(to)).containsExactlyEntriesOf(files);
-            assertThatThrownBy(() ->
-                            Restore.run(unread, Cluster.ENGINE, to, FOUNDER, new ClusterId(0x123), RevisionBump.NONE))
+            assertThatThrownBy(() -> Restore.run(
+                            unread,
+                            Cluster.ENGINE,
+                            to,
+                            FOUNDER,
+                            new ClusterId(0x123),
+                            RevisionBump.NONE,
+                            Continuation.LIVE))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("cluster " + NEW);
             assertThat(DirectoryContent.of(to)).containsExactlyEntriesOf(files);
@@ -253,7 +260,8 @@ class RestoreTest {
 
     private static Created buildWithoutReplacing(byte[] file, Path to) throws Exception {
         try (HeldDirectory held = Cluster.ENGINE.hold(to)) {
-            return Replacement.build(held, Cluster.ENGINE, FOUNDER, NEW, RevisionBump.NONE, false, reading(file));
+            return Replacement.build(
+                    held, Cluster.ENGINE, FOUNDER, NEW, RevisionBump.NONE, Continuation.LIVE, reading(file));
         }
     }
 
@@ -262,7 +270,7 @@ class RestoreTest {
     }
 
     private static RestoreResult restoring(byte[] file, Path to) throws Exception {
-        return Restore.run(reading(file), Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE);
+        return Restore.run(reading(file), Cluster.ENGINE, to, FOUNDER, NEW, RevisionBump.NONE, Continuation.LIVE);
     }
 
     private static SnapshotOrigin<IOException> reading(byte[] file) {
