@@ -76,6 +76,7 @@
     <reactive-element.version>2.1.2</reactive-element.version>
     <jsdiff.version>8.0.4</jsdiff.version>
     <selenium.version>4.55.0</selenium.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <jspecify.version>1.0.1</jspecify.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>

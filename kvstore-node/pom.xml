@@ -323,6 +323,13 @@
       <version>${selenium.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Runs the recipe for live configuration. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,7 +1,7 @@
 import dev.paxoskv.client.ClientBuilder;
 import dev.paxoskv.client.PaxosKvClient;
 import dev.paxoskv.client.error.PaxosKvException;
-import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Recipes with the Java client of PaxosKV. The argument names one of them. */
@@ -15,7 +15,9 @@ public final class Recipes {
     }
 
     public static void main(String[] arguments) throws InterruptedException {
-        try (PaxosKvClient kv = connect(System.getenv())) {
+        Map<String, String> variables = new HashMap<>(System.getenv());
+        variables.putIfAbsent("PAXOSKV_ENDPOINTS", "localhost:4000,localhost:4001,localhost:4002");
+        try (PaxosKvClient kv = ClientBuilder.fromEnvironment(variables).build()) {
             Runtime.getRuntime().addShutdownHook(new Thread(kv::close)); // a successor need not wait for the TTL
             switch (String.join(" ", arguments)) {
                 case "lock" -> Lock.run(kv);
@@ -29,20 +31,6 @@ public final class Recipes {
                     throw new IllegalArgumentException("usage: Recipes lock|elect|register|cache|observe|watch|retry");
             }
         }
-    }
-
-    /** Reads variables of the command line. The common name of a client certificate is the user. */
-    private static PaxosKvClient connect(Map<String, String> environment) {
-        ClientBuilder builder = PaxosKvClient.builder(
-                environment.getOrDefault("PAXOSKV_ENDPOINTS", "localhost:4000,localhost:4001,localhost:4002"));
-        if (environment.containsKey("PAXOSKV_CACERT")) {
-            builder.caCertificates(Path.of(environment.get("PAXOSKV_CACERT")));
-        }
-        if (environment.containsKey("PAXOSKV_CERT")) {
-            builder.clientCertificate(
-                    Path.of(environment.get("PAXOSKV_CERT")), Path.of(environment.get("PAXOSKV_KEY")));
-        }
-        return builder.build();
     }
 
     /** Runs the attempt again whenever it ends, until the program is stopped. */

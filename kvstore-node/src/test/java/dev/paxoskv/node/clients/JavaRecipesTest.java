@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.paxoskv.client.PaxosKvClient;
+import dev.paxoskv.node.main.CommandLineRun;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -37,6 +38,21 @@ class JavaRecipesTest {
         compileForClient(classes);
 
         assertThat(classes.resolve("Recipes.class")).exists();
+    }
+
+    @Test
+    void aClassPathWithoutJSpecifyFailsAtOnceWithTheRemedy(@TempDir Path classes) throws IOException {
+        String classPath = compileForClient(classes);
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        String withoutLast = classPath.substring(0, classPath.lastIndexOf(File.pathSeparator));
+
+        CommandLineRun complete =
+                CommandLineRun.ofProcess(new ProcessBuilder(java.toString(), "-cp", classPath, "Recipes"), new byte[0]);
+        CommandLineRun lacking = CommandLineRun.ofProcess(
+                new ProcessBuilder(java.toString(), "-cp", withoutLast, "Recipes"), new byte[0]);
+
+        assertThat(complete.errors()).contains("usage: Recipes");
+        assertThat(lacking.errors()).contains("needs org.jspecify:jspecify at run time");
     }
 
     @Test
@@ -101,7 +117,7 @@ class JavaRecipesTest {
         return classes + File.pathSeparator + libraries;
     }
 
-    private static String clientLibraries() {
+    static String clientLibraries() {
         return Stream.of(PaxosKvClient.class, JsonNode.class, JsonFactory.class, JsonFormat.class, Nullable.class)
                 .map(type -> Path.of(URI.create(type.getProtectionDomain()
                                 .getCodeSource()
@@ -111,7 +127,7 @@ class JavaRecipesTest {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static void compile(Path sources, String libraries, Path classes) throws IOException {
+    static void compile(Path sources, String libraries, Path classes) throws IOException {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         try (Stream<Path> files = Files.list(sources)) {
             String[] arguments = Stream.concat(

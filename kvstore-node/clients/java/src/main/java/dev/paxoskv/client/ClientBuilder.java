@@ -7,17 +7,19 @@ import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.SuppliedToken;
 import dev.paxoskv.client.internal.http.Terms;
 import dev.paxoskv.client.internal.http.UserPassword;
+import dev.paxoskv.client.internal.wire.Layout;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a {@link PaxosKvClient}. It reads no environment variables. Used by one thread. */
+/** The settings of a {@link PaxosKvClient}. Used by one thread. */
 public final class ClientBuilder {
     private static final Duration LONGEST = Duration.ofDays(1);
 
@@ -31,9 +33,31 @@ public final class ClientBuilder {
     private @Nullable Path certificate;
     private @Nullable Path key;
     private @Nullable SSLContext context;
+    private @Nullable String errorWithoutTls;
 
     ClientBuilder(String endpoints) {
         this.endpoints = endpoints;
+    }
+
+    /**
+     * Begins with the variables that also configure the command line, such as {@code PAXOSKV_ENDPOINTS}, {@code PAXOSKV_CACERT}
+     * and {@code PAXOSKV_USER}. The other methods override them. It reads no contexts.
+     *
+     * @throws IllegalArgumentException if a variable is invalid, or if an empty or misspelled one may have been meant to select
+     *     another cluster
+     */
+    public static ClientBuilder fromEnvironment() {
+        return fromEnvironment(System.getenv());
+    }
+
+    /** The same with other variables than those of the process. */
+    public static ClientBuilder fromEnvironment(Map<String, String> variables) {
+        return new EnvironmentSettings(variables).builder();
+    }
+
+    /** Makes {@link #build} fail with this message unless it has TLS settings. */
+    void requireTls(String error) {
+        errorWithoutTls = error;
     }
 
     /** Sets the time for the response of one endpoint, or for each 16 KiB of a larger one: 15 seconds by default. */
@@ -118,9 +142,13 @@ public final class ClientBuilder {
      * @throws IllegalArgumentException if an endpoint or a PEM file is invalid, or the settings contradict each other
      */
     public PaxosKvClient build() {
+        Layout.requireAnnotations();
         boolean hasFiles = authorities != null || certificate != null;
         boolean hasTls = hasFiles || context != null;
         Arguments.require(!hasFiles || context == null, "give either an SSLContext or PEM files");
+        if (!hasTls && errorWithoutTls != null) {
+            throw new IllegalArgumentException(errorWithoutTls);
+        }
         List<URI> nodes = Endpoints.parseAll(endpoints, () -> hasTls, Terms.LIBRARY);
         Arguments.require(
                 !hasTls || nodes.stream().allMatch(Endpoints::isSecure),

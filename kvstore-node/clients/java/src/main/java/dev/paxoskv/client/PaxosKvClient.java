@@ -261,6 +261,13 @@ public final class PaxosKvClient implements AutoCloseable {
         return copy;
     }
 
+    /** The same with a listener that gets the changes, or without waiting for the first list. */
+    public PrefixCopy copy(Keys keys, CopyOptions options) {
+        PrefixCopy copy = newCopy(keys);
+        copy.start(options);
+        return copy;
+    }
+
     private PrefixCopy newCopy(Keys keys) {
         return new PrefixCopy(rest, resources, keys, () -> list(keys));
     }

@@ -11,12 +11,16 @@ import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.client.model.Bytes;
 import dev.paxoskv.client.model.Entry;
 import dev.paxoskv.client.model.WatchEvent;
+import dev.paxoskv.client.model.WatchEvent.Change;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +39,9 @@ public final class PrefixCopy implements AutoCloseable {
     private final Keys keys;
     private final Call watch;
     private final Supplier<Pages<Entry>> list;
-    private Consumer<PrefixCopy> listener = copy -> {};
+    private Consumer<PrefixCopy> listener = _ -> {};
+    private Consumer<PrefixCopy> stalenessListener = _ -> {};
+    private @Nullable BiConsumer<PrefixCopy, List<Change>> changeListener;
     private volatile @Nullable Thread thread;
     private Map<Bytes, Entry> entries = new TreeMap<>();
     private long revision;
@@ -43,6 +49,12 @@ public final class PrefixCopy implements AutoCloseable {
     private volatile @Nullable RuntimeException failure;
     private volatile boolean closed;
     private boolean reportedStale;
+
+    /** Whether the listeners have got the first list. */
+    private volatile boolean loaded;
+
+    /** The stream after a list, and how that list differs from the entries before it. */
+    private record Listing(EventStream stream, List<Change> differences) {}
 
     PrefixCopy(RestClient rest, Resources resources, Keys keys, Supplier<Pages<Entry>> list) {
         this.rest = rest;
@@ -55,7 +67,14 @@ public final class PrefixCopy implements AutoCloseable {
     /** Reads the first list in this thread, so that the caller gets its failure. */
     void start(Consumer<PrefixCopy> changed) {
         listener = changed;
-        EventStream first = load();
+        start(new CopyOptions());
+    }
+
+    void start(CopyOptions options) {
+        changeListener = options.changes;
+        stalenessListener = options.staleness;
+        reportedStale = options.inBackground;
+        Listing first = options.inBackground ? null : load();
         Thread follower = Daemons.create("paxoskv-copy", () -> follow(first));
         thread = follower;
         resources.add(this, this::close);
@@ -79,7 +98,7 @@ public final class PrefixCopy implements AutoCloseable {
         }
     }
 
-    /** Returns the revision that the keys show. It falls only if another cluster has taken over. */
+    /** Returns the revision that the keys show. It is 0 before the first list, and falls only if another cluster has taken over. */
     public long revision() {
         synchronized (lock) {
             return revision;
@@ -88,22 +107,31 @@ public final class PrefixCopy implements AutoCloseable {
 
     /** Waits until the copy shows the revision of a write to one of its keys. Returns false after the time, or once closed. */
     public boolean awaitRevision(long wanted, Duration timeout) throws InterruptedException {
+        return await(() -> revision >= wanted, timeout);
+    }
+
+    /** Waits until the copy has its first list, and its listeners have got it. Returns false after the time, or once closed. */
+    public boolean awaitLoaded(Duration timeout) throws InterruptedException {
+        return await(() -> loaded, timeout);
+    }
+
+    private boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
         long start = System.nanoTime();
         long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
         synchronized (lock) {
-            while (revision < wanted && !closed && System.nanoTime() - start < nanos) {
+            while (!condition.getAsBoolean() && !closed && System.nanoTime() - start < nanos) {
                 TimeUnit.NANOSECONDS.timedWait(lock, nanos - (System.nanoTime() - start));
             }
-            return revision >= wanted;
+            return condition.getAsBoolean();
         }
     }
 
     /**
-     * Whether changes may be missing: from a failure until the copy has caught up, after 10 seconds without a sign that it is
+     * Whether changes may be missing: before the first list, from a failure until the copy has caught up, after 10 seconds without a sign that it is
      * current, and once it is closed. Even a current copy lags a little, so base writes on it only with a condition.
      */
     public boolean isStale() {
-        return closed || failure != null || System.nanoTime() - confirmed > TRUST_NANOS;
+        return closed || failure != null || revision() == 0 || System.nanoTime() - confirmed > TRUST_NANOS;
     }
 
     /** Returns the last failure, until the copy has caught up. */
@@ -111,8 +139,8 @@ public final class PrefixCopy implements AutoCloseable {
         return Optional.ofNullable(failure);
     }
 
-    /** Replaces the keys, and returns the stream of their changes. */
-    private EventStream load() {
+    /** Replaces the keys. */
+    private Listing load() {
         Pages<Entry> pages = list.get();
         long listed = System.nanoTime();
         WatchMonitor monitor = WatchMonitor.of(rest, keys.keyOrPrefix());
@@ -122,22 +150,23 @@ public final class PrefixCopy implements AutoCloseable {
         changes.setMaxEventBytes(new WatchOptions().maxEventBytes);
         Map<Bytes, Entry> all = new TreeMap<>();
         pages.forEach(entry -> all.put(entry.key(), entry));
+        Map<Bytes, Entry> before;
         synchronized (lock) {
+            before = entries;
             entries = all;
             confirmed = listed;
             failure = null;
             moveTo(pages.revision());
         }
-        return changes;
+        return new Listing(
+                changes, changeListener == null ? List.of() : EntryChanges.between(before, all, pages.revision()));
     }
 
-    private void follow(EventStream first) {
+    private void follow(@Nullable Listing first) {
         RetryPolicy retries = RetryPolicy.ofClient();
         for (boolean again = false; !closed; again = true) {
             try {
-                EventStream changes = again ? load() : first;
-                report();
-                changes.read(data -> apply(data.as(WatchEvent.class)));
+                announce(again || first == null ? load() : first).read(data -> apply(data.as(WatchEvent.class)));
             } catch (RuntimeException e) {
                 fail(e);
             } catch (Error e) {
@@ -149,26 +178,22 @@ public final class PrefixCopy implements AutoCloseable {
         }
     }
 
-    private boolean apply(WatchEvent event) {
+    private EventStream announce(Listing listing) {
+        report(loaded && listing.differences().isEmpty() ? null : listing.differences());
         synchronized (lock) {
-            for (WatchEvent.Change change : event.changes()) {
-                if (change.deleted()) {
-                    entries.remove(change.key());
-                } else {
-                    entries.put(
-                            change.key(),
-                            new Entry(
-                                    change.key(),
-                                    change.value(),
-                                    change.createRevision(),
-                                    change.modRevision(),
-                                    change.version(),
-                                    change.lease()));
-                }
-            }
+            loaded = true;
+            lock.notifyAll();
+        }
+        return listing.stream();
+    }
+
+    private boolean apply(WatchEvent event) {
+        List<Change> applied = new ArrayList<>();
+        synchronized (lock) {
+            event.changes().forEach(change -> applied.add(EntryChanges.apply(change, entries)));
             moveTo(event.revision());
         }
-        report();
+        report(List.copyOf(applied));
         return !closed;
     }
 
@@ -181,6 +206,9 @@ public final class PrefixCopy implements AutoCloseable {
 
     private void fail(RuntimeException cause) {
         if (!closed) {
+            if (!loaded && failure == null) { // no caller gets this failure
+                warn("cannot read the keys of a copy; retrying", cause);
+            }
             failure = cause;
             reportStaleness();
         }
@@ -188,18 +216,35 @@ public final class PrefixCopy implements AutoCloseable {
 
     private void reportStaleness() {
         if (reportedStale != isStale()) {
-            report();
+            report(null);
         }
     }
 
-    private void report() {
+    /** Calls the listeners. The changes are null if there are none to pass on. */
+    private void report(@Nullable List<Change> changes) {
+        boolean wasStale = reportedStale;
         reportedStale = isStale();
+        call(listener);
+        BiConsumer<PrefixCopy, List<Change>> ofChanges = changeListener;
+        if (changes != null && ofChanges != null) {
+            call(copy -> ofChanges.accept(copy, changes));
+        }
+        if (wasStale != reportedStale) {
+            call(stalenessListener);
+        }
+    }
+
+    private static void warn(String message, Throwable cause) {
+        System.getLogger(PrefixCopy.class.getName()).log(System.Logger.Level.WARNING, message, cause);
+    }
+
+    private void call(Consumer<PrefixCopy> ofProgram) {
         try {
             if (!closed) {
-                listener.accept(this);
+                ofProgram.accept(this);
             }
         } catch (Throwable e) { // other languages throw checked exceptions too
-            System.getLogger(PrefixCopy.class.getName()).log(System.Logger.Level.WARNING, "a listener has failed", e);
+            warn("a listener has failed", e);
         }
         if (Thread.interrupted() && closed) { // an interrupt that the listener has left would end the updates
             Thread.currentThread().interrupt();

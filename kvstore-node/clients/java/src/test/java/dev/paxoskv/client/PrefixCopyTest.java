@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.paxoskv.client.error.CompactedException;
 import dev.paxoskv.client.model.Entry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -82,6 +83,58 @@ class PrefixCopyTest extends TwoNodes {
 
         assertSees("[B]", "[B] stale", "[A, B] stale", "[A] stale", "[A]");
         assertThat(copy.revision()).isEqualTo(6);
+    }
+
+    private CopyOptions recording() {
+        return new CopyOptions()
+                .onChange((_, changes) -> seen.add(changes.stream()
+                        .map(change -> change.type() + " " + change.key() + "=" + change.value()
+                                + (change.prev() == null
+                                        ? ""
+                                        : " was " + change.prev().value()))
+                        .toList()
+                        .toString()))
+                .onStaleness(copy -> seen.add(copy.isStale() ? "stale" : "current"));
+    }
+
+    @Test
+    void passesOnTheListEachRevisionAndTheDifferencesAfterAnotherList() throws InterruptedException {
+        String compacted = problem(410, "compacted", "none");
+        String later = json("{'revision':'9','items':[{'key':'e/c','value':'C'},{'key':'e/d','value':'D'}]}");
+        first.answers(LISTED, STREAM + event(5, JOINS + "," + LEAVES) + CLOSE, compacted);
+        first.answers(later, compacted, later, compacted, later.replace("\"C\"", "\"X\""), STREAM);
+        try (PaxosKvClient single =
+                PaxosKvClient.builder(first.url()).timeout(PATIENCE).build()) {
+            single.copy(Keys.prefix("e/"), recording());
+
+            assertSees("[put e/b=B]", "[put e/a=A, delete e/b= was B]", "stale");
+            assertSees("[delete e/a= was A, put e/c=C, put e/d=D]", "current", "stale");
+            assertSees("current", "stale", "[put e/c=X was C]", "current");
+        }
+    }
+
+    @Test
+    void startsInTheBackgroundAndRepeatsTheFirstList() throws InterruptedException {
+        PrefixCopy copy = kv.copy(Keys.prefix("e/"), recording().inBackground());
+        assertThat(copy.isStale()).isTrue();
+        assertThat(copy.entries()).isEmpty();
+        assertThat(copy.awaitLoaded(Duration.ZERO)).isFalse();
+
+        first.answers(problem(403, "permission_denied", "none"), json("{'revision':'4'}"), STREAM + event(5, JOINS));
+
+        assertThat(copy.awaitLoaded(PATIENCE)).isTrue();
+        assertThat(seen).contains("[]", "current");
+        assertSees("[]", "current", "[put e/a=A]");
+    }
+
+    @Test
+    void closingEndsTheWaitForTheFirstList() throws InterruptedException {
+        PrefixCopy copy = kv.copy(Keys.prefix("e/"), recording().inBackground());
+        first.nextRequest();
+        kv.close();
+
+        assertThat(copy.awaitLoaded(PATIENCE)).isFalse();
+        assertThat(seen).isEmpty();
     }
 
     static List<Runnable> faults() {

@@ -1,14 +1,12 @@
 package dev.paxoskv.node.cli.client;
 
 import dev.paxoskv.client.internal.http.Endpoints;
-import dev.paxoskv.client.internal.input.Hosts;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.Settings;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Chooses the scheme for endpoints that have none. Certificates mean https. */
 public final class DefaultScheme {
@@ -20,19 +18,14 @@ public final class DefaultScheme {
      * @param wantsTls whether the settings for these endpoints mean https
      */
     public static List<URI> apply(String list, boolean wantsTls, Settings settings) {
-        List<URI> secure = Addresses.parseAll(list, true);
-        if (wantsTls) {
-            return secure;
-        }
-        List<URI> plain = Addresses.parseAll(list, false);
-        boolean isLocal = IntStream.range(0, plain.size())
-                .filter(i -> !plain.get(i).equals(secure.get(i)))
-                .allMatch(i -> Hosts.isLoopback(Endpoints.host(plain.get(i))));
-        Optional<String> flaw = isLocal ? Optional.empty() : settings.flawOfCertificates();
+        List<URI> nodes = Addresses.parseAll(list, wantsTls);
+        Optional<String> flaw = !wantsTls && Endpoints.leavesSchemeOpen(list, Addresses.OPTIONS)
+                ? settings.flawOfCertificates()
+                : Optional.empty();
         if (flaw.isPresent()) {
             throw new CommandFailure(
                     ExitCode.USAGE, flaw.get() + "\nCorrect or remove it, or write https:// or http:// before " + list);
         }
-        return plain;
+        return nodes;
     }
 }

@@ -7,6 +7,7 @@ import dev.paxoskv.client.internal.http.Endpoints;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.RestClient;
 import dev.paxoskv.client.internal.http.UserPassword;
+import dev.paxoskv.client.internal.input.ClientValues;
 import dev.paxoskv.client.internal.input.Durations;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
@@ -35,9 +36,8 @@ import picocli.CommandLine.Option;
 
 /** The options that select the cluster. Every client command has them. {@link Settings} replaces missing ones. */
 public final class EndpointOptions implements ClusterAccess {
-    private static final String DEFAULT_ENDPOINT = "localhost:4000";
+    private static final String DEFAULT_ENDPOINT = ClientValues.DEFAULT_ENDPOINT;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
 
     @Option(
             names = "--endpoints",
@@ -246,11 +246,11 @@ public final class EndpointOptions implements ClusterAccess {
     public Duration timeout() {
         String name = timeout != null ? "--timeout" : "PAXOSKV_TIMEOUT";
         Duration given = timeout != null ? timeout : storedTimeout(name);
-        if (given.toMillis() < 1 || given.compareTo(LONGEST_TIMEOUT) > 0) {
-            throw usage(name + " must be from 1ms to 10m, got " + given.toMillis()
-                    + "ms; a number without a unit counts seconds");
+        try {
+            return ClientValues.timeout(name, given);
+        } catch (IllegalArgumentException invalid) {
+            throw usage(String.valueOf(invalid.getMessage()));
         }
-        return given;
     }
 
     private Duration storedTimeout(String name) {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.common;
 
+import dev.paxoskv.client.internal.input.ClientVariables;
 import dev.paxoskv.node.data.storage.PrivateFiles;
 import dev.paxoskv.node.platform.input.Causes;
 import dev.paxoskv.node.platform.input.InvalidTextException;
@@ -93,7 +94,7 @@ public final class Contexts {
                 && settings.getOrDefault("password-file", "").isEmpty()) {
             settings.computeIfPresent("user", (_, user) -> user.split(":", 2)[0]); // NAME:PASSWORD
         }
-        settings.keySet().retainAll(Settings.NAMES);
+        settings.keySet().retainAll(ClientVariables.NAMES);
         settings.keySet().removeAll(Set.of("password", "token"));
         return settings;
     }
@@ -129,10 +130,11 @@ public final class Contexts {
             if (content().duplicates().contains(key)) {
                 ignored.accept(setting, setTwice(key));
             }
-            if (!Settings.NAMES.contains(setting)) {
+            if (!ClientVariables.NAMES.contains(setting)) {
                 ignored.accept(
                         setting,
-                        file + ": unknown setting " + key + "; expected one of " + String.join(", ", Settings.NAMES));
+                        file + ": unknown setting " + key + "; expected one of "
+                                + String.join(", ", ClientVariables.NAMES));
             }
         }
         settings.values().removeIf(String::isEmpty);
@@ -229,7 +231,8 @@ public final class Contexts {
         }
         Properties trimmed = new Properties();
         for (String key : all.stringPropertyNames()) {
-            trimmed.setProperty(key, Settings.trimmed(key.substring(key.lastIndexOf('.') + 1), all.getProperty(key)));
+            trimmed.setProperty(
+                    key, ClientVariables.trimmed(key.substring(key.lastIndexOf('.') + 1), all.getProperty(key)));
         }
         return trimmed;
     }

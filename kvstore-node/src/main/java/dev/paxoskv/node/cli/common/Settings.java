@@ -1,10 +1,10 @@
 package dev.paxoskv.node.cli.common;
 
+import dev.paxoskv.client.internal.input.ClientVariables;
 import dev.paxoskv.client.internal.input.Spelling;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,20 +19,15 @@ import org.jspecify.annotations.Nullable;
  * precedence over the current context, and a context that the user selected with {@code --context} over both.
  */
 public final class Settings {
-    private static final String PREFIX = "PAXOSKV_";
     private static final String PASSWORD = "password";
     private static final String ENDPOINTS = "endpoints";
     private static final String CONTEXT = "context";
     private static final List<String> LOGIN = List.of("user", PASSWORD, "password-file", "token", "token-file");
 
-    /** The settings of a context. Each is also a variable. */
-    static final List<String> NAMES = List.of(
-            ENDPOINTS, "timeout", "cacert", "cert", "key", "user", PASSWORD, "password-file", "token", "token-file");
-
     private final @Nullable String contextName;
     private final Map<String, String> context;
     private final boolean selected;
-    private final Map<String, String> environment;
+    private final ClientVariables variables;
     private final Consumer<String> warnings;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
@@ -44,9 +39,9 @@ public final class Settings {
     private Settings(
             @Nullable String option, Contexts contexts, Map<String, String> environment, Consumer<String> warnings) {
         this.selected = option != null;
-        this.environment = environment;
         this.warnings = warnings;
-        String name = option != null ? option : variable(CONTEXT);
+        variables = new ClientVariables(environment, this::warn);
+        String name = option != null ? option : variables.get(CONTEXT);
         if (name == null) {
             name = contexts.usableCurrent(this::ignored);
         }
@@ -63,7 +58,7 @@ public final class Settings {
         context = new HashMap<>(withLogin.context);
         context.keySet().removeAll(LOGIN);
         selected = withLogin.selected;
-        environment = withLogin.environment;
+        variables = withLogin.variables;
         warnings = withLogin::warn;
         withholdsLogin = true;
     }
@@ -104,10 +99,10 @@ public final class Settings {
     public String endpointsOr(String usual) {
         List<String> flaws = new ArrayList<>();
         if (!(selected && context.containsKey(ENDPOINTS))) {
-            flaws.addAll(flawsOfVariable(ENDPOINTS));
+            flaws.addAll(variables.flaws(ENDPOINTS));
         }
-        if (isFromContext(ENDPOINTS) || variable(ENDPOINTS) == null) {
-            flaws.addAll(selected ? List.of() : flawsOfVariable(CONTEXT));
+        if (isFromContext(ENDPOINTS) || variables.get(ENDPOINTS) == null) {
+            flaws.addAll(selected ? List.of() : variables.flaws(CONTEXT));
             flaws.addAll(flawsOfLines(CONTEXT, Contexts.CURRENT, ENDPOINTS));
         }
         if (!flaws.isEmpty()) {
@@ -119,7 +114,7 @@ public final class Settings {
 
     /** Describes an empty or misspelled setting that may have been meant to turn TLS on. */
     public Optional<String> flawOfCertificates() {
-        return Stream.of(flawsOfVariable("cacert"), flawsOfVariable("cert"), flawsOfLines("cacert", "cert"))
+        return Stream.of(variables.flaws("cacert", "cert"), flawsOfLines("cacert", "cert"))
                 .flatMap(List::stream)
                 .findFirst();
     }
@@ -129,11 +124,6 @@ public final class Settings {
                 .filter(ignoredLines::containsKey)
                 .map(ignoredLines::get)
                 .toList();
-    }
-
-    private List<String> flawsOfVariable(String setting) {
-        String value = environment.get(variableOf(setting));
-        return value != null && value.isBlank() ? List.of(variableOf(setting) + " is empty") : misspellings(setting);
     }
 
     /** Returns the endpoints of the context, even if a variable overrides them. */
@@ -170,57 +160,17 @@ public final class Settings {
         if (selected && stored != null) {
             return stored;
         }
-        String variable = variable(name);
+        String variable = variables.get(name);
         return variable != null ? variable : stored;
     }
 
     /** Returns whether a value comes from a variable or a selected context, and not from the current context. */
     public boolean isExplicit(String name) {
-        return (selected && context.containsKey(name)) || variable(name) != null;
+        return (selected && context.containsKey(name)) || variables.get(name) != null;
     }
 
     /** Returns whether a value comes from a context. */
     public boolean isFromContext(String name) {
-        return context.containsKey(name) && (selected || variable(name) == null);
-    }
-
-    /** Files of variables often leave a space or a CR at the end of a value. Only a password can contain them. */
-    static String trimmed(String name, String value) {
-        return name.equals(PASSWORD) ? value : value.strip();
-    }
-
-    private @Nullable String variable(String name) {
-        String value = environment.get(variableOf(name));
-        if (value == null) {
-            misspellings(name).forEach(this::warn);
-            return null;
-        }
-        String trimmed = trimmed(name, value);
-        return trimmed.isEmpty() ? null : trimmed;
-    }
-
-    private static String variableOf(String name) {
-        return PREFIX + name.toUpperCase(Locale.ROOT).replace('-', '_');
-    }
-
-    /**
-     * Other unknown variables do not count, because a node, Kubernetes and scripts have their own with this prefix. Neither
-     * does one that has the value of the right variable.
-     */
-    private List<String> misspellings(String setting) {
-        String wanted = variableOf(setting);
-        return environment.keySet().stream()
-                .filter(given -> resembles(given.toUpperCase(Locale.ROOT), wanted))
-                .filter(given ->
-                        NAMES.stream().noneMatch(name -> variableOf(name).equals(given)))
-                .filter(given -> !Objects.equals(environment.get(given), environment.get(wanted)))
-                .map(given -> "unknown variable " + given + "; did you mean " + wanted + "?")
-                .toList();
-    }
-
-    private static boolean resembles(String given, String wanted) {
-        return given.startsWith(PREFIX)
-                && Spelling.closest(given.substring(PREFIX.length()), List.of(wanted.substring(PREFIX.length())))
-                        .isPresent();
+        return context.containsKey(name) && (selected || variables.get(name) == null);
     }
 }

@@ -4,6 +4,7 @@ import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.http.Login;
 import dev.paxoskv.client.internal.http.SuppliedToken;
 import dev.paxoskv.client.internal.http.UserPassword;
+import dev.paxoskv.client.internal.input.ClientValues;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ExitCode;
@@ -18,8 +19,6 @@ import picocli.CommandLine.Option;
 
 /** The options for the user, for clusters with authentication. */
 public final class LoginOptions {
-    private static final int LONGEST_TOKEN = 64 << 10;
-
     @Option(
             names = "--user",
             paramLabel = "NAME[:PASSWORD]",
@@ -134,7 +133,7 @@ public final class LoginOptions {
     /** A pipe is read once. A file can be empty or missing for a moment while it is replaced. */
     private synchronized String tokenIn(TextInput file) {
         if (lastToken.isEmpty() || file.isRegularFile()) {
-            String current = checked(file.read(LONGEST_TOKEN, ExitCode.USAGE));
+            String current = checked(file.read(ClientValues.LONGEST_SECRET, ExitCode.USAGE));
             lastToken = current.isEmpty() ? lastToken : current;
         }
         if (lastToken.isEmpty()) {
@@ -144,13 +143,11 @@ public final class LoginOptions {
     }
 
     private static String checked(String bearer) {
-        String bare = bearer.strip().replaceFirst("(?i)^bearer +", "");
-        if (bare.chars().anyMatch(c -> c <= ' ' || c > '~')) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
-                    "the token has a space, a line end or a character that is not ASCII; copy it again");
+        try {
+            return ClientValues.token(bearer);
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
         }
-        return bare;
     }
 
     private @Nullable String bearer(Settings settings) {

@@ -1,15 +1,13 @@
 package dev.paxoskv.node.cli.login;
 
+import dev.paxoskv.client.internal.input.ClientValues;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.ExitCode;
 import dev.paxoskv.node.cli.common.TextInput;
 import dev.paxoskv.node.platform.input.PasswordText;
-import java.util.List;
 
 /** Reads a password from a file or from standard input: one line. Spaces belong to it, line ends do not. */
 public final class PasswordFile {
-    private static final int LONGEST = 64 << 10;
-
     private PasswordFile() {}
 
     /** Reads a password that a user has already, and warns of white space around it. */
@@ -36,13 +34,10 @@ public final class PasswordFile {
     }
 
     private static String onlyLine(TextInput input) {
-        List<String> lines = PasswordText.lines(input.read(LONGEST, ExitCode.USAGE)).stream()
-                .distinct() // scripts answer both prompts
-                .toList();
-        if (lines.size() != 1) {
-            String problem = lines.isEmpty() ? " is empty" : " has " + lines.size() + " different lines";
-            throw new CommandFailure(ExitCode.USAGE, input.name() + problem + "; expected a password on one line");
+        try {
+            return ClientValues.password(input.name(), input.read(ClientValues.LONGEST_SECRET, ExitCode.USAGE));
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
         }
-        return lines.getFirst();
     }
 }

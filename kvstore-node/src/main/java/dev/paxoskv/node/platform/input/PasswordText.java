@@ -1,5 +1,6 @@
 package dev.paxoskv.node.platform.input;
 
+import dev.paxoskv.client.internal.input.ClientValues;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -9,14 +10,13 @@ import java.util.regex.Pattern;
  */
 public final class PasswordText {
     private static final String INVISIBLE = "[\\s\\h\\p{Cf}]";
-    private static final Pattern BLANK = Pattern.compile(INVISIBLE + "*+");
     private static final Pattern PADDED = Pattern.compile("\\A" + INVISIBLE + "|" + INVISIBLE + "\\z");
 
     private PasswordText() {}
 
     /** Returns the lines that have more than white space. */
     public static List<String> lines(String text) {
-        return text.lines().filter(line -> !BLANK.matcher(line).matches()).toList();
+        return ClientValues.visibleLines(text);
     }
 
     /** Returns whether a password begins or ends with a character that people do not see. */

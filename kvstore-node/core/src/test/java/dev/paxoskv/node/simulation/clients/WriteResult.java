@@ -1,5 +1,6 @@
 package dev.paxoskv.node.simulation.clients;
 
+import dev.paxoskv.node.statemachine.command.Denial;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
 
@@ -14,7 +15,7 @@ public record WriteResult(long revision, boolean succeeded) {
     /** Converts the reply of a node. */
     public static WriteResult of(Reply reply) {
         return switch (reply) {
-            case Reply.Failure(ErrorCode code, long revision) -> new WriteResult(revision, false);
+            case Reply.Failure(ErrorCode code, long revision, Denial _) -> new WriteResult(revision, false);
             case Reply.StoredReply stored -> of(stored.result());
             case Reply.TxnReply txn -> new WriteResult(txn.revision(), txn.succeeded());
             case Reply.PutReply put -> new WriteResult(put.revision(), true);

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,14 @@ public final class Endpoints {
         }
         boolean bareIpv6 = address.matches("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
         return bareIpv6 ? "write an IPv6 address in brackets, such as [::1]:4000" : EXAMPLE;
+    }
+
+    /** Whether a list names another machine without a scheme, so that only the TLS settings protect its requests. */
+    public static boolean leavesSchemeOpen(String list, Terms terms) {
+        List<URI> secure = parseAll(list, () -> true, terms);
+        List<URI> plain = parseAll(list, () -> false, terms);
+        return IntStream.range(0, plain.size())
+                .anyMatch(i -> !plain.get(i).equals(secure.get(i)) && !Hosts.isLoopback(host(plain.get(i))));
     }
 
     public static boolean isSecure(URI endpoint) {

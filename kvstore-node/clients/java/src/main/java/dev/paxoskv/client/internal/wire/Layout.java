@@ -73,6 +73,17 @@ public final class Layout {
         constructor.setAccessible(true);
     }
 
+    /** Fails without JSpecify. Java then hides its annotations, which tell the optional fields from the others. */
+    public static void requireAnnotations() {
+        try {
+            var _ = Nullable.class.getName();
+        } catch (NoClassDefFoundError missing) {
+            throw new IllegalStateException(
+                    "the PaxosKV client needs org.jspecify:jspecify at run time; add its jar to the class path",
+                    missing);
+        }
+    }
+
     private static Field fieldOf(RecordComponent component) {
         Method accessor = component.getAccessor();
         accessor.setAccessible(true);
