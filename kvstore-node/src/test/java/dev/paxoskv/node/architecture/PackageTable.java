@@ -261,7 +261,7 @@ final class PackageTable {
                             "platform.tls")),
             entry("server.service.lock", Set.of("statemachine", "server.watch", "server.replica")),
             // only to create files that other users cannot read
-            entry("server.service.audit", Set.of("data.storage")),
+            entry("server.service.audit", Set.of("data.storage", "platform.input")),
             entry(
                     "server.service.auth",
                     Set.of(

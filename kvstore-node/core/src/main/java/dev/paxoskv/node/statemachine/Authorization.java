@@ -1,5 +1,9 @@
 package dev.paxoskv.node.statemachine;
 
+import dev.paxoskv.node.statemachine.command.Denial;
+import dev.paxoskv.node.statemachine.command.Denial.Access;
+import dev.paxoskv.node.statemachine.command.Denial.Target;
+import dev.paxoskv.node.statemachine.command.Denial.Whole;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -24,11 +28,12 @@ import dev.paxoskv.node.statemachine.command.Operation.TokenWrite;
 import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.Principal;
+import dev.paxoskv.node.statemachine.command.Reply.Failure;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.statemachine.store.Keys;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,12 +85,28 @@ public final class Authorization {
         return !auth.isEnabled() || principal.equals(Principal.NODE);
     }
 
-    /** Why an operation is not permitted; null if it is. */
-    @Nullable ErrorCode check(Operation operation) {
-        return isUnrestricted() ? null : check(user -> permits(user, operation));
+    /** Finds the first permission that a user lacks. */
+    private interface Need {
+        @Nullable Denial unmetBy(UserRights user);
     }
 
-    private @Nullable ErrorCode check(Predicate<UserRights> permission) {
+    /** Why an operation is not permitted; null if it is. */
+    @Nullable ErrorCode check(Operation operation) {
+        return isUnrestricted() ? null : checkNeed(user -> unmet(user, operation));
+    }
+
+    /** Returns the reply to an operation that has failed its checks, with the permission that it lacks. */
+    Failure failure(Operation operation, ErrorCode error, long revision) {
+        Denial denial = error == ErrorCode.PERMISSION_DENIED ? denial(user -> unmet(user, operation)) : null;
+        return new Failure(error, revision, denial);
+    }
+
+    private @Nullable ErrorCode checkNeed(Need need) {
+        ErrorCode login = checkLogin();
+        return login != null || denial(need) == null ? login : ErrorCode.PERMISSION_DENIED;
+    }
+
+    private @Nullable ErrorCode checkLogin() {
         if (isUnrestricted()) {
             return null;
         }
@@ -94,10 +115,21 @@ public final class Authorization {
         }
         User user = auth.user(principal.user());
         boolean certified = principal.credential() == Principal.CERTIFICATE;
-        if (!certified && (user == null || user.credential() != principal.credential())) {
-            return ErrorCode.INVALID_TOKEN;
+        return certified || (user != null && user.credential() == principal.credential())
+                ? null
+                : ErrorCode.INVALID_TOKEN;
+    }
+
+    private @Nullable Denial denial(Need need) {
+        if (isUnrestricted()) {
+            return null;
         }
-        return user != null && permission.test(rightsOf(user)) ? null : ErrorCode.PERMISSION_DENIED;
+        User user = auth.user(principal.user());
+        return user == null ? denied(Access.USE, Whole.CLUSTER) : need.unmetBy(rightsOf(user));
+    }
+
+    private Denial denied(Access access, Target target) {
+        return new Denial(principal.user(), access, target);
     }
 
     private UserRights rightsOf(User user) {
@@ -109,10 +141,14 @@ public final class Authorization {
         return known;
     }
 
-    private void require(Predicate<UserRights> permission) {
-        ErrorCode rejection = check(permission);
-        if (rejection != null) {
-            throw new DeniedException(rejection);
+    private void requireNeed(Need need) {
+        ErrorCode login = checkLogin();
+        if (login != null) {
+            throw new DeniedException(login);
+        }
+        Denial denial = denial(need);
+        if (denial != null) {
+            throw new DeniedException(denial);
         }
     }
 
@@ -122,27 +158,27 @@ public final class Authorization {
      * @throws DeniedException if it is not permitted; so do the other methods
      */
     public void require(Operation operation) {
-        require(user -> permits(user, operation));
+        requireNeed(user -> unmet(user, operation));
     }
 
     /** Requires a login, for operations that every user may run. */
     public void requireLogin() {
-        require(_ -> true);
+        requireNeed(_ -> null);
     }
 
     /** Requires an administrator, for operations that change the cluster or concern all of its data. */
     public void requireAdministrator() {
-        require(UserRights::isAdministrator);
+        requireNeed(this::toAdminister);
     }
 
     /** Why the keys in {@code [from, to)} must not be read; null if they may. {@code to} is null for no end. */
     public @Nullable ErrorCode checkRead(byte[] from, byte @Nullable [] to) {
-        return check(user -> user.reads(new KeyRange(from, to)));
+        return checkNeed(user -> toRead(user, new KeyRange(from, to)));
     }
 
     /** Requires the right to read the keys in {@code [from, to)}; {@code to} null for no end. */
     public void requireRead(byte[] from, byte @Nullable [] to) {
-        require(user -> user.reads(new KeyRange(from, to)));
+        requireNeed(user -> toRead(user, new KeyRange(from, to)));
     }
 
     /** The parts of a range that may be read, in order. Requires a login. */
@@ -154,75 +190,108 @@ public final class Authorization {
 
     /** Whether the keys that are attached to a lease may be read. */
     public boolean readsKeysOf(Lease lease) {
-        return check(user -> user.readsKeysOf(lease)) == null;
+        return checkNeed(user -> toReadKeysOf(user, lease)) == null;
     }
 
     /** Whether everything is permitted. */
     public boolean isAdministrator() {
-        return check(UserRights::isAdministrator) == null;
+        return checkNeed(this::toAdminister) == null;
     }
 
-    /** Requires the right to read the keys that are attached to leases. */
-    public void requireRead(Collection<Lease> some) {
-        require(user -> some.stream().allMatch(user::readsKeysOf));
+    /** Requires the right to read the keys that are attached to a lease. */
+    public void requireRead(Lease lease) {
+        requireNeed(user -> toReadKeysOf(user, lease));
+    }
+
+    /** The same for all leases. The rejection names none, because an id can be enough to revoke a lease. */
+    public void requireRead(Collection<Lease> all) {
+        requireNeed(user -> all.stream().allMatch(user::readsKeysOf) ? null : denied(Access.READ, Whole.ALL_LEASES));
     }
 
     /** Users may see themselves. */
     public void requireSightOfUser(String name) {
-        require(user -> sees(user, name));
+        requireNeed(user -> toSee(user, name));
     }
 
     /** Returns an author, or the hidden one for a user who must not be seen. */
     public Author visible(Author author) {
         String name = author.user();
-        return name == null || check(user -> sees(user, name)) == null ? author : Author.HIDDEN;
+        return name == null || checkNeed(user -> toSee(user, name)) == null ? author : Author.HIDDEN;
     }
 
-    private static boolean sees(UserRights user, String name) {
-        return user.isAdministrator() || user.isUser(name);
+    private @Nullable Denial toSee(UserRights user, String name) {
+        return user.isAdministrator() || user.isUser(name) ? null : denied(Access.READ, new Denial.OfUser(name));
     }
 
     /** Users may see the roles that they have. */
     public void requireSightOfRole(String name) {
-        require(user -> user.isAdministrator() || user.hasRole(name));
+        requireNeed(user ->
+                user.isAdministrator() || user.hasRole(name) ? null : denied(Access.READ, new Denial.OfRole(name)));
     }
 
-    private boolean permits(UserRights user, Operation operation) {
+    private @Nullable Denial unmet(UserRights user, Operation operation) {
         return switch (operation) {
-            case Put put ->
-                user.writes(single(put.key()))
-                        && (!put.prevKv() || user.reads(single(put.key())))
-                        && (put.lease() == 0 || writesKeysOf(user, put.lease()));
-            case DeleteRange delete -> {
-                KeyRange keys = KeyRange.of(delete.key(), delete.rangeEnd());
-                yield user.writes(keys) && (!delete.prevKv() || user.reads(keys));
+            case Put put -> {
+                Denial ofKey = toWrite(user, single(put.key()), put.prevKv());
+                yield ofKey != null || put.lease() == 0 ? ofKey : toWriteKeysOf(user, put.lease());
             }
-            case Range range -> user.reads(KeyRange.of(range.key(), range.rangeEnd()));
-            case Txn txn ->
-                txn.compare().stream().allMatch(compare -> user.reads(KeyRange.of(compare.key(), compare.rangeEnd())))
-                        && permitsAll(user, txn.success())
-                        && permitsAll(user, txn.failure());
-            case TokenWrite write -> user.writes(single(write.key()));
-            case GrantLease _, OpenClientSession _ -> true;
-            case SessionWrite attempt -> permits(user, attempt.write());
-            case RevokeLease(long id) -> writesKeysOf(user, id);
-            case KeepLeases(List<Long> ids) -> ids.stream().allMatch(id -> writesKeysOf(user, id));
+            case DeleteRange delete -> toWrite(user, KeyRange.of(delete.key(), delete.rangeEnd()), delete.prevKv());
+            case Range range -> toRead(user, KeyRange.of(range.key(), range.rangeEnd()));
+            case Txn txn -> toRun(user, txn);
+            case TokenWrite write -> toWrite(user, single(write.key()), false);
+            case GrantLease _, OpenClientSession _ -> null;
+            case SessionWrite attempt -> unmet(user, attempt.write());
+            case RevokeLease(long id) -> toWriteKeysOf(user, id);
+            case KeepLeases(List<Long> ids) -> first(ids, id -> toWriteKeysOf(user, id));
             case Compact _, AuthOperation _, QuotaOperation _, ClassOperation _, SetFence _, FollowOperation _ ->
-                user.isAdministrator();
-            case OnBehalf(Principal _, Operation inner) -> permits(user, inner);
-            case OpenSession _, LeaseTime _ -> false; // only nodes do this
+                toAdminister(user);
+            case OnBehalf(Principal _, Operation inner) -> unmet(user, inner);
+            case OpenSession _, LeaseTime _ -> denied(Access.ADMINISTER, Whole.CLUSTER); // only nodes do this
         };
     }
 
-    /** Both branches: which one runs must not tell what a key holds. */
-    private boolean permitsAll(UserRights user, List<TxnOperation> branch) {
-        return branch.stream().allMatch(operation -> permits(user, operation));
+    /** Checks both branches: which one runs must not tell what a key holds. */
+    private @Nullable Denial toRun(UserRights user, Txn txn) {
+        Denial found = first(txn.compare(), compare -> toRead(user, KeyRange.of(compare.key(), compare.rangeEnd())));
+        if (found == null) {
+            found = first(txn.success(), step -> unmet(user, step));
+        }
+        return found != null ? found : first(txn.failure(), step -> unmet(user, step));
+    }
+
+    private static <T> @Nullable Denial first(List<T> parts, Function<T, @Nullable Denial> check) {
+        for (T part : parts) {
+            Denial found = check.apply(part);
+            if (found != null) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Denial toAdminister(UserRights user) {
+        return user.isAdministrator() ? null : denied(Access.ADMINISTER, Whole.CLUSTER);
+    }
+
+    private @Nullable Denial toRead(UserRights user, KeyRange keys) {
+        return user.reads(keys) ? null : denied(Access.READ, new Denial.OfKeys(keys));
+    }
+
+    private @Nullable Denial toWrite(UserRights user, KeyRange keys, boolean returnsPrevious) {
+        if (!user.writes(keys)) {
+            return denied(Access.WRITE, new Denial.OfKeys(keys));
+        }
+        return returnsPrevious ? toRead(user, keys) : null;
+    }
+
+    private @Nullable Denial toReadKeysOf(UserRights user, Lease lease) {
+        return user.readsKeysOf(lease) ? null : denied(Access.READ, new Denial.OfLease(lease.id()));
     }
 
     /** A lease decides about the life of its keys. One that does not exist is for the operation to reject. */
-    private boolean writesKeysOf(UserRights user, long id) {
+    private @Nullable Denial toWriteKeysOf(UserRights user, long id) {
         Lease lease = leases.find(id);
-        return lease == null || user.writesKeysOf(lease);
+        return lease == null || user.writesKeysOf(lease) ? null : denied(Access.WRITE, new Denial.OfLease(id));
     }
 
     private static KeyRange single(byte[] key) {

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.statemachine;
 
+import dev.paxoskv.node.statemachine.command.Denial;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.SessionWrite;
@@ -60,7 +61,8 @@ final class ClientSessionCommands {
         if (entries(first.reply())
                 .map(KeyValue::key)
                 .anyMatch(key -> rights.checkRead(key, Keys.successor(key)) != null)) {
-            return failure(ErrorCode.PERMISSION_DENIED);
+            Denial denial = new Denial(client.user(), Denial.Access.READ, Denial.Whole.STORED_RESULT);
+            return new Failure(ErrorCode.PERMISSION_DENIED, revisions.current(), denial);
         }
         sessions.countRepeated();
         return new StoredReply(revisions.current(), first.reply(), true);

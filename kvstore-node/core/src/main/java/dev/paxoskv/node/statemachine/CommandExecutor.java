@@ -109,7 +109,11 @@ final class CommandExecutor implements TxnPlan.Executor {
             error = FeatureGate.check(operation, featureLevel);
         }
         if (error == null) {
-            error = new Authorization(auth.state(), client, leases).check(operation);
+            Authorization rights = new Authorization(auth.state(), client, leases);
+            ErrorCode denied = rights.check(operation);
+            if (denied != null) {
+                return rights.failure(operation, denied, revisions.current());
+            }
         }
         SessionWrite attempt = SessionWrite.in(operation);
         Reply known = error == null && attempt != null ? sessions.deduplicate(attempt, client) : null;

@@ -313,7 +313,7 @@ public final class ReadView {
      * Leaves all entries of a range to an empty tail, in the order of their keys and without a limit for their size. Returns the
      * error if the range cannot be read. Requires an open {@link #hold()}.
      */
-    public @Nullable ErrorCode scan(Range range, RangeTail tail) {
+    public Reply.@Nullable Failure scan(Range range, RangeTail tail) {
         ErrorCode error = check(range);
         if (error == null) {
             error = RangeReader.checkRevision(range.revision(), revision, compactRevision);
@@ -325,7 +325,7 @@ public final class ReadView {
                     range.keysOnly(),
                     range.limit() > 0 ? range.limit() : Long.MAX_VALUE);
         }
-        return error;
+        return error == null ? null : authorization().failure(range, error, revision);
     }
 
     private RangeReader reader() {
@@ -335,7 +335,7 @@ public final class ReadView {
     private Reply range(Range range, RangeReader reader, boolean counted) {
         ErrorCode error = check(range);
         if (error != null) {
-            return new Reply.Failure(error, revision);
+            return authorization().failure(range, error, revision);
         }
         try (Hold _ = hold()) {
             return reader.read(range, counted);
@@ -378,7 +378,7 @@ public final class ReadView {
         }
         ErrorCode error = check(txn, admitted);
         if (error != null) {
-            return new Reply.Failure(error, revision);
+            return authorization().failure(txn, error, revision);
         }
         try (Hold _ = hold()) {
             return new TxnReader(view, revision, compactRevision, limits.readTxnBudget()).run(txn);

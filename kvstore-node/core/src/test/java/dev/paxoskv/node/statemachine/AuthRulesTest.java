@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.statemachine.command.Compare;
+import dev.paxoskv.node.statemachine.command.Denial;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation;
@@ -33,6 +34,7 @@ import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Permission.Access;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.Reply;
+import dev.paxoskv.node.statemachine.store.KeyRange;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,10 +146,11 @@ class AuthRulesTest {
                 Range.of(bytes("a"), OPEN_END),
                 Range.of(bytes("w")),
                 Range.of(bytes("c")))) {
-            assertThat(before.range(beyond))
-                    .isEqualTo(new Reply.Failure(ErrorCode.PERMISSION_DENIED, before.revision()));
-            assertThat(before.read(txn(beyond)))
-                    .isEqualTo(new Reply.Failure(ErrorCode.PERMISSION_DENIED, before.revision()));
+            var keys = new Denial.OfKeys(KeyRange.of(beyond.key(), beyond.rangeEnd()));
+            Reply denied = new Reply.Failure(
+                    ErrorCode.PERMISSION_DENIED, before.revision(), new Denial("alice", Denial.Access.READ, keys));
+            assertThat(before.range(beyond)).usingRecursiveComparison().isEqualTo(denied);
+            assertThat(before.read(txn(beyond))).usingRecursiveComparison().isEqualTo(denied);
         }
         assertThatExceptionOfType(DeniedException.class).isThrownBy(() -> before.get(bytes("z")));
         assertThatExceptionOfType(DeniedException.class).isThrownBy(() -> before.cursor(NONE, null));

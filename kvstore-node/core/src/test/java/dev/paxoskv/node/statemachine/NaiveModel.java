@@ -4,6 +4,7 @@ import static dev.paxoskv.node.statemachine.Machine.bytes;
 import static dev.paxoskv.node.statemachine.Machine.text;
 
 import dev.paxoskv.node.statemachine.command.Compare;
+import dev.paxoskv.node.statemachine.command.Denial;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.FollowOperation;
 import dev.paxoskv.node.statemachine.command.KeyValue;
@@ -243,7 +244,7 @@ final class NaiveModel {
             enforcesQuotas = true;
             reply = run(operation, at(revision));
         }
-        if (reply instanceof Failure(ErrorCode code, long _)) {
+        if (reply instanceof Failure(ErrorCode code, long _, Denial _)) {
             events = before;
             return new Failure(code, revision);
         }

@@ -101,7 +101,7 @@ public final class Leases {
 
     /** Fails if the client may not read the keys, or if they are too large. */
     private static long bytesOfKeys(ReadView view, Lease lease) {
-        view.authorization().requireRead(List.of(lease));
+        view.authorization().requireRead(lease);
         return view.bytesToListKeys(lease)
                 .orElseThrow(() -> new StoreException(ErrorCode.REPLY_TOO_LARGE, view.revision()));
     }

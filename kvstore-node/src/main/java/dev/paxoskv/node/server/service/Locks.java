@@ -103,9 +103,11 @@ public final class Locks {
     }
 
     private static CompletableFuture<Long> turn(RequestContext request, Queues own, Claim claim) {
-        return claim.isFirst()
-                ? CompletableFuture.completedFuture(claim.revision())
-                : request.await(own.awaitTurn(claim));
+        if (claim.isFirst()) {
+            return CompletableFuture.completedFuture(claim.revision());
+        }
+        request.waitsOnPurpose();
+        return request.await(own.awaitTurn(claim));
     }
 
     /** Joins a queue and waits for a limited time. The lease keeps its place afterwards. */

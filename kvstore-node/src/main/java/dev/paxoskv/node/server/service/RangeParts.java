@@ -6,10 +6,10 @@ import dev.paxoskv.node.server.replica.request.StoreException;
 import dev.paxoskv.node.server.service.KeyValues.RangePart;
 import dev.paxoskv.node.statemachine.RangeTail;
 import dev.paxoskv.node.statemachine.ReadView;
-import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
 import dev.paxoskv.node.statemachine.command.Operation.SortTarget;
+import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.RangeReply;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -83,9 +83,9 @@ final class RangeParts {
         RangeTail rest = tail.copy();
         boolean isFirst = sentEntries == 0;
         if (isFirst) {
-            ErrorCode error = view.scan(range, rest);
+            Reply.Failure error = view.scan(range, rest);
             if (error != null) {
-                throw new StoreException(error, view.revision());
+                throw new StoreException(error);
             }
             if (range.countOnly()) {
                 return whole(StoreException.unlessFailed(view.range(range), RangeReply.class), reserve);

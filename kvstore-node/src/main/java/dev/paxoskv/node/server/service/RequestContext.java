@@ -10,9 +10,12 @@ import dev.paxoskv.node.server.replica.request.Limit;
 import dev.paxoskv.node.server.service.audit.AuditedRequest;
 import dev.paxoskv.node.server.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.server.service.metrics.RequestMetrics.Recorder;
+import dev.paxoskv.node.server.watch.WatchRequest;
+import dev.paxoskv.node.statemachine.command.Denial;
 import dev.paxoskv.node.statemachine.command.Operation;
 import dev.paxoskv.node.statemachine.command.Principal;
 import dev.paxoskv.node.statemachine.command.RequestClass;
+import dev.paxoskv.node.statemachine.store.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -41,6 +44,7 @@ public final class RequestContext {
     private volatile long timeoutNanos = Long.MAX_VALUE;
     private volatile boolean canceled;
     private volatile boolean movable;
+    private volatile boolean waitsOnPurpose;
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable CompletableFuture<?> cancelable;
     private volatile @Nullable Scope scope;
@@ -209,6 +213,11 @@ public final class RequestContext {
         return canceled;
     }
 
+    /** The request waits for another client, so its duration says nothing about the node. */
+    void waitsOnPurpose() {
+        waitsOnPurpose = true;
+    }
+
     /** Counts the request, and logs it if it was slow. Only the first call after the start of the timer has an effect. */
     public void ended(Outcome outcome) {
         Recorder kind;
@@ -216,7 +225,9 @@ public final class RequestContext {
             kind = recorder;
             recorder = null;
         }
-        if (kind != null) {
+        if (kind != null && waitsOnPurpose) {
+            kind.record(outcome, started);
+        } else if (kind != null) {
             kind.record(outcome, started, this::stages);
             Meter counting = meter;
             Operation asked = operation;
@@ -234,6 +245,23 @@ public final class RequestContext {
      */
     public void answered(String status, boolean rejected) {
         audit.ended(status, rejected);
+    }
+
+    /** Notes for the audit log that the request fails for this missing permission, if there is one. */
+    public void denied(@Nullable Denial denial) {
+        if (denial != null && audit.isRecorded()) {
+            audit.lacks(Denials.access(denial), Denials.target(denial));
+        }
+    }
+
+    /** The client may not watch these keys. Writes an entry of the audit log at once, because the stream can go on. */
+    public Denial deniedWatch(WatchRequest watch, String status) {
+        var keys = new Denial.OfKeys(new KeyRange(watch.from(), watch.to()));
+        Denial denial = new Denial(principal.user(), Denial.Access.READ, keys);
+        if (audit.isRecorded()) {
+            audit.partLacks(Denials.access(denial), Denials.target(denial), status);
+        }
+        return denial;
     }
 
     /** Whether the client has named no user. */

@@ -3,7 +3,9 @@ package dev.paxoskv.node.server.service;
 import dev.paxoskv.node.platform.input.PointInTime;
 import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.server.replica.request.StoreException;
+import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Denial;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.KeyValue;
 import dev.paxoskv.node.statemachine.command.Operation.Range;
@@ -11,6 +13,7 @@ import dev.paxoskv.node.statemachine.command.Operation.Txn;
 import dev.paxoskv.node.statemachine.command.Operation.TxnOperation;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.command.Reply.TxnReply;
+import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.undo.Batches;
 import dev.paxoskv.node.undo.Comparison;
 import dev.paxoskv.node.undo.PagedRevert;
@@ -86,8 +89,22 @@ public final class Reverts {
         return past.explained(past.stateForValues(request, revert.plan().older())
                 .thenCompose(_ -> threads.run(request, () -> {
                     Target target = new Target(request);
-                    return revert.next(() -> past.history(request, target.view()), MAX_KEYS, target);
+                    try {
+                        return revert.next(() -> past.history(request, target.view()), MAX_KEYS, target);
+                    } catch (StoreException | DeniedException failure) {
+                        throw withoutStoredKey(failure, revert.plan().selection());
+                    }
                 })));
+    }
+
+    /** A denial names the keys that the client has selected, and not one that the revert has found. */
+    private static RuntimeException withoutStoredKey(RuntimeException failure, Selection selection) {
+        Denial denial = Denials.of(failure);
+        if (denial == null || !(denial.target() instanceof Denial.OfKeys)) {
+            return failure;
+        }
+        var selected = new Denial.OfKeys(KeyRange.of(selection.prefix(), selection.end()));
+        return new DeniedException(new Denial(denial.user(), denial.access(), selected));
     }
 
     private void countAsRead(RequestContext request, Comparison comparison) {

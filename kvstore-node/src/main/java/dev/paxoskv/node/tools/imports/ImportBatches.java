@@ -141,9 +141,8 @@ public final class ImportBatches implements AutoCloseable {
         if (!sent) {
             return new OperationFailure(failure.kind(), failure.getMessage() + "\nnothing was imported");
         }
-        return new OperationFailure(
-                failure.kind(),
-                failure.getMessage() + "\nimported " + written + " keys; to continue, add --skip " + donePosition);
+        String advice = donePosition == 0 ? "" : "; to continue, add --skip " + donePosition;
+        return new OperationFailure(failure.kind(), failure.getMessage() + "\nimported " + written + " keys" + advice);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.paxoskv.node.server.api.rest.LocalServices;
 import dev.paxoskv.node.server.service.lock.Claim;
 import dev.paxoskv.node.server.service.lock.LostPlaceException;
 import dev.paxoskv.node.server.service.lock.Queues;
+import dev.paxoskv.node.server.service.metrics.RequestMetrics;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.command.Operation.AddRole;
 import dev.paxoskv.node.statemachine.command.Operation.AddUser;
@@ -19,9 +20,13 @@ import dev.paxoskv.node.statemachine.command.Operation.RevokeLease;
 import dev.paxoskv.node.statemachine.command.Operation.SwitchAuth;
 import dev.paxoskv.node.statemachine.command.Permission;
 import dev.paxoskv.node.statemachine.command.Principal;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +59,34 @@ class LocksTest {
     private CompletableFuture<Locks.Attempt> poll(long lease, int seconds) {
         return services.locks()
                 .tryAcquire(new RequestContext().on(Runnable::run), NAME, lease, NAME, Duration.ofSeconds(seconds));
+    }
+
+    /** Both requests take a second, but only one of them waits for another owner. */
+    @Test
+    void aWaitIsNoSlowRequest() {
+        RequestMetrics metrics = new RequestMetrics(new SimpleMeterRegistry());
+        RequestContext free = new RequestContext().measuredBy(metrics.recorder("rest", "free"));
+        RequestContext held = new RequestContext().measuredBy(metrics.recorder("rest", "held"));
+        Duration wait = Duration.ofSeconds(1);
+        assertThat(services.locks().tryAcquire(held, NAME, 2, NAME, wait).join().acquired())
+                .isFalse();
+        assertThat(services.locks()
+                        .tryAcquire(free, new byte[] {'f'}, 2, NAME, wait)
+                        .join()
+                        .acquired())
+                .isTrue();
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(RequestMetrics.class.getName());
+        log.setFilter(line -> lines.add(line.getMessage()));
+        try {
+            held.ended(RequestMetrics.Outcome.REJECTED);
+            free.ended(RequestMetrics.Outcome.OK);
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(lines)
+                .anyMatch(line -> line.startsWith("slow request: rest free"))
+                .noneMatch(line -> line.contains("rest held"));
     }
 
     @Test

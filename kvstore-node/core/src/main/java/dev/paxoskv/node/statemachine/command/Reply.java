@@ -110,6 +110,14 @@ public sealed interface Reply {
      */
     record StoredReply(long revision, Reply result, boolean repeated) implements Reply {}
 
-    /** The error of a command that changed nothing. */
-    record Failure(ErrorCode code, long revision) implements Reply {}
+    /**
+     * The error of a command that changed nothing.
+     *
+     * @param denial the missing permission, if that is the cause
+     */
+    record Failure(ErrorCode code, long revision, @Nullable Denial denial) implements Reply {
+        public Failure(ErrorCode code, long revision) {
+            this(code, revision, null);
+        }
+    }
 }

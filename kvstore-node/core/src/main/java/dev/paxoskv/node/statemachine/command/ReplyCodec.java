@@ -86,7 +86,7 @@ public final class ReplyCodec {
             case FollowReply(long revision) -> out.putByte(FOLLOW).putVarint(revision);
             case FenceReply(long revision) -> out.putByte(FENCE).putVarint(revision);
             case ClassReply(long revision) -> out.putByte(CLASS).putVarint(revision);
-            case Failure(ErrorCode code, long revision) ->
+            case Failure(ErrorCode code, long revision, Denial _) ->
                 out.putByte(FAILURE).putVarint(revision).putBytes(nameOf(code));
         }
     }

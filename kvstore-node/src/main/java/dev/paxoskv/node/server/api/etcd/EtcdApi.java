@@ -39,14 +39,14 @@ public final class EtcdApi {
         KvService keys = new KvService(calls);
         return List.of(
                 keys.bindService(),
-                new SessionService(calls).definition(keys),
+                ExplainedDenials.in(new SessionService(calls).definition(keys)),
                 new WatchService(calls, workers, watchersOfConnection).definition(),
                 new LeaseService(calls, serving).bindService(),
                 new LockService(calls).bindService(),
                 new ElectionService(calls).bindService(),
                 new ClusterService(calls, tls.scheme(), tls.peerScheme()).bindService(),
                 new MaintenanceService(calls, servesRest).bindService(),
-                new FollowService(calls).bindService(),
+                ExplainedDenials.in(new FollowService(calls).bindService()),
                 new AuthService(calls).bindService());
     }
 

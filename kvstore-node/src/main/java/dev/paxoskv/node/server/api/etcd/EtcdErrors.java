@@ -60,7 +60,10 @@ public final class EtcdErrors {
             return switch (cause) {
                 case StoreException rejected
                 when rejected.failure().code().status() != ErrorCode.Status.UNAVAILABLE ->
-                    throw withoutStatus(rejected.failure().code().message());
+                    throw Status.UNKNOWN
+                            .withDescription(rejected.failure().code().message())
+                            .withCause(rejected)
+                            .asRuntimeException();
                 case LostPlaceException _ -> throw withoutStatus("mutex: session is expired");
                 case null, default -> answer;
             };
@@ -75,18 +78,19 @@ public final class EtcdErrors {
         return NOT_SERVING.asRuntimeException();
     }
 
-    /** Returns the status for any failure of a request. A defect keeps its cause, and does not show it to the client. */
+    /** Returns the status for any failure of a request. Its cause, which the client does not see, has the details. */
     static Status statusOf(Throwable failure) {
         return switch (failure) {
             case StatusRuntimeException known -> known.getStatus();
             case RequestException rejected -> statusOf(rejected.kind());
-            case DeniedException denied -> of(denied.code()).getStatus();
+            case DeniedException denied -> of(denied.code()).getStatus().withCause(denied);
             case ProtectedAdministrationException rejected ->
                 Status.PERMISSION_DENIED.withDescription(rejected.getMessage());
             case MemberChanges.Rejection rejected -> statusOf(rejected.reason());
             case AdminException rejected -> statusOf(rejected);
             case ReadView.ExpiredException _ -> statusOf(RequestException.Kind.OVERLOADED);
-            case StoreException rejected -> of(rejected.failure().code()).getStatus();
+            case StoreException rejected ->
+                of(rejected.failure().code()).getStatus().withCause(rejected);
             case DamagedStateException _ -> statusOf(RequestException.Kind.NOT_SERVING);
             // the client has left, for example the queue for a lock
             case CancellationException _ -> Status.CANCELLED;

@@ -212,7 +212,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         long wanted = create.getWatchId(); // 0 if the server chooses it
         ErrorCode rejection = subscription.rejection(request);
         if (rejection != null) {
-            reject(present, WatchMessages.reason(rejection));
+            reject(present, rejected(request, rejection));
         } else if (create.getStartRevision() < 0) {
             reject(present, ErrorCode.COMPACTED.message());
         } else if (request.isEmpty()) {
@@ -233,6 +233,14 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
                 quiet.put(watcher, true);
             }
         }
+    }
+
+    /** Returns the reason for the client, and tells the audit log of a missing permission. */
+    private String rejected(dev.paxoskv.node.server.watch.WatchRequest keys, ErrorCode rejection) {
+        if (rejection == ErrorCode.PERMISSION_DENIED) {
+            context.deniedWatch(keys, Status.Code.PERMISSION_DENIED.name());
+        }
+        return WatchMessages.reason(rejection);
     }
 
     private boolean isInUse(long id) {
@@ -377,7 +385,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, Subscription.Cl
         observer.onNext(response(revision, watcher.id())
                 .setCanceled(true)
                 .setCompactRevision(compactRevision)
-                .setCancelReason(rejection == null ? reason : WatchMessages.reason(rejection))
+                .setCancelReason(rejection == null ? reason : rejected(watcher.request(), rejection))
                 .build());
         if (watcher.equals(watchers.get(watcher.id()))) {
             forget(watcher);

@@ -2,6 +2,7 @@ package dev.paxoskv.node.server.port.grpc;
 
 import dev.paxoskv.node.server.admission.CallAttributes;
 import dev.paxoskv.node.server.api.etcd.EtcdApi;
+import dev.paxoskv.node.server.service.Denials;
 import dev.paxoskv.node.server.service.Logins;
 import dev.paxoskv.node.server.service.RequestContext;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
@@ -65,6 +66,7 @@ final class AuditedCalls implements ServerInterceptor {
 
         @Override
         public void close(Status status, Metadata trailers) {
+            request.denied(Denials.of(status.getCause()));
             request.answered(status.getCode().name(), isRejection(status));
             super.close(status, trailers);
         }

@@ -9,6 +9,7 @@ import dev.paxoskv.node.server.replica.request.Failures;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.Lease;
 import dev.paxoskv.node.statemachine.LeaseTable;
+import dev.paxoskv.node.statemachine.command.Denial;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Operation.KeepLeases;
 import dev.paxoskv.node.statemachine.command.Reply;
@@ -212,9 +213,9 @@ final class Renewals {
         if (reply instanceof LeaseReply(long _, List<Long> ttls)) {
             Iterator<Long> ttl = ttls.iterator();
             batch.values().forEach(renewal -> renewal.complete(ttl.next()));
-        } else if (reply instanceof Failure(ErrorCode code, long _) && code == ErrorCode.LEASES_UNAVAILABLE) {
+        } else if (reply instanceof Failure(ErrorCode code, long _, Denial _) && code == ErrorCode.LEASES_UNAVAILABLE) {
             batch.values().forEach(renewal -> renewal.complete(0L));
-        } else if (reply instanceof Failure(ErrorCode code, long _) && code == ErrorCode.FENCED) {
+        } else if (reply instanceof Failure(ErrorCode code, long _, Denial _) && code == ErrorCode.FENCED) {
             Throwable fenced = new DeniedException(code);
             batch.values().forEach(renewal -> renewal.completeExceptionally(fenced));
         } else {

@@ -2,6 +2,7 @@ package dev.paxoskv.node.server.service.audit;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.paxoskv.node.platform.input.Visible;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -63,7 +64,16 @@ public final class AuditLog implements AutoCloseable {
         return on;
     }
 
-    record Line(String event, String api, String client, String user, String request, String change, String status) {}
+    record Line(
+            String event,
+            String api,
+            String client,
+            String user,
+            String request,
+            String change,
+            String access,
+            String target,
+            String status) {}
 
     void write(Line entry) {
         Instant now = clock.instant();
@@ -81,12 +91,14 @@ public final class AuditLog implements AutoCloseable {
         put(line, "user", entry.user());
         put(line, "request", entry.request());
         put(line, "change", entry.change());
+        put(line, "access", entry.access());
+        put(line, "target", entry.target());
         line.put("status", entry.status());
         long others = rejected ? skipped.getAndSet(0) : 0;
         if (others > 0) {
             line.put("skipped", others);
         }
-        lines.accept(line.toString());
+        lines.accept(Visible.lines(line.toString())); // JSON leaves characters that control a terminal
     }
 
     private static void put(ObjectNode line, String name, String text) {

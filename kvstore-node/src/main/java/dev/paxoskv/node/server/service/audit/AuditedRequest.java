@@ -21,6 +21,8 @@ public final class AuditedRequest {
     private volatile String event = "";
     private volatile String user = "";
     private volatile String change = "";
+    private String access = "";
+    private String target = "";
     private @Nullable String end;
 
     /**
@@ -66,6 +68,22 @@ public final class AuditedRequest {
         }
     }
 
+    /** Whether the request can get an entry. */
+    public boolean isRecorded() {
+        return log.isOn();
+    }
+
+    /** The user lacks this permission, so the request counts as rejected whatever its status is. */
+    public synchronized void lacks(String wantedAccess, String wantedTarget) {
+        access = wantedAccess;
+        target = wantedTarget;
+    }
+
+    /** The user lacks this permission for one part of a stream, which gets an entry of its own. */
+    public void partLacks(String wantedAccess, String wantedTarget, String status) {
+        log.write(new AuditLog.Line(REJECTED, api, client, user, request, "", wantedAccess, wantedTarget, status));
+    }
+
     /**
      * The request has ended. Later calls have no effect.
      *
@@ -77,13 +95,14 @@ public final class AuditedRequest {
             return;
         }
         end = status;
-        if (!event.isEmpty() || rejected) {
-            // a failed login is rejected too, and anyone can cause one
-            write(rejected ? REJECTED : event, status);
+        if (rejected || !access.isEmpty()) {
+            write(REJECTED, status); // a failed login is rejected too, and anyone can cause one
+        } else if (!event.isEmpty()) {
+            write(event, status);
         }
     }
 
     private void write(String kind, String status) {
-        log.write(new AuditLog.Line(kind, api, client, user, request, change, status));
+        log.write(new AuditLog.Line(kind, api, client, user, request, change, access, target, status));
     }
 }

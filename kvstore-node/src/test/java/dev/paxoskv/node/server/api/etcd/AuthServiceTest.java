@@ -3,10 +3,16 @@ package dev.paxoskv.node.server.api.etcd;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.io.ByteStreams;
+import dev.paxoskv.etcd.FollowGrpc;
+import dev.paxoskv.etcd.FollowStatusRequest;
+import dev.paxoskv.etcd.LeaseGrantRequest;
+import dev.paxoskv.etcd.SessionsGrpc;
 import dev.paxoskv.node.cluster.Await;
+import dev.paxoskv.node.feature.FeatureLevel;
 import dev.paxoskv.node.server.replica.ReplicatedStore.Consistency;
 import dev.paxoskv.node.server.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.ReadView;
@@ -40,6 +46,7 @@ import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.etcd.jetcd.api.lock.LockGrpc;
+import io.etcd.jetcd.api.lock.LockRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -51,12 +58,14 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -211,6 +220,54 @@ class AuthServiceTest {
                 .isNotNull();
         assertThat(etcd.audited.remove())
                 .contains("\"event\":\"rejected\"", "\"user\":\"alice\"", "KV/Range", "\"PERMISSION_DENIED\"");
+    }
+
+    @Test
+    void onlyTheAuditLogAndOwnServicesNameTheMissingPermission() throws InterruptedException {
+        Channel alice = as("alice");
+        write(new Operation.GrantLease(7, 600));
+        etcd.audited.clear();
+        String denied = "etcdserver: permission denied";
+
+        PutRequest put = PutRequest.newBuilder().setKey(copyFromUtf8("a")).build();
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(alice).put(put)).hasMessage("PERMISSION_DENIED: " + denied);
+        assertAudited("write", "the key \"a\"");
+
+        LockRequest lock =
+                LockRequest.newBuilder().setName(copyFromUtf8("m")).setLease(7).build();
+        assertThatThrownBy(() -> LockGrpc.newBlockingStub(alice).lock(lock)).hasMessage("UNKNOWN: " + denied);
+        assertAudited("read", "the key \"m/7\"");
+
+        BlockingQueue<WatchResponse> responses = new LinkedBlockingQueue<>();
+        watch(alice, responses)
+                .onNext(WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(copyFromUtf8("w")))
+                        .build());
+        assertThat(responses.take().getCancelReason()).endsWith(denied);
+        assertAudited("read", "the key \"w\"");
+
+        assertThatThrownBy(() -> FollowGrpc.newBlockingStub(alice).status(FollowStatusRequest.getDefaultInstance()))
+                .hasMessageContaining(denied + ": the user \"alice\" has no permission to administer the cluster");
+        assertAudited("administer", "the cluster");
+
+        etcd.store.featureLevel(FeatureLevel.CLIENT_SESSIONS.number());
+        long session = SessionsGrpc.newBlockingStub(alice)
+                .open(LeaseGrantRequest.newBuilder().setTTL(600).build())
+                .getID();
+        Metadata once = new Metadata();
+        once.put(Metadata.Key.of("x-kv-once", Metadata.ASCII_STRING_MARSHALLER), Long.toHexString(session) + "/0/0");
+        assertThatThrownBy(() -> SessionsGrpc.newBlockingStub(alice)
+                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(once))
+                        .put(dev.paxoskv.etcd.PutRequest.newBuilder()
+                                .setKey(copyFromUtf8("b"))
+                                .build()))
+                .hasMessageEndingWith(denied + ": the user \"alice\" has no permission to write the key \"b\"");
+        assertAudited("write", "the key \"b\"");
+    }
+
+    private void assertAudited(String access, String target) {
+        assertThat(new JsonObject(etcd.audited.remove()).getMap())
+                .containsAllEntriesOf(Map.of("event", "rejected", "user", "alice", "access", access, "target", target));
     }
 
     /** The end of a grant for a single key is empty. This must not mean that the grant has no end. */

@@ -76,6 +76,14 @@ class AuditLogTest {
     }
 
     @Test
+    void textsCannotControlATerminal() {
+        AuditedRequest request = request("GET /");
+        request.from("a\u202eb\u009b");
+        request.ended("401", true);
+        assertThat(lines.getFirst()).contains("\"user\":\"a\\u202eb\\u009b\"");
+    }
+
+    @Test
     void longTextsAreCut() {
         request("GET /" + "x".repeat(10_000)).ended("401", true);
         assertThat(lines.getFirst()).hasSizeLessThan(1200).contains("xxx...");

@@ -7,6 +7,7 @@ import dev.paxoskv.node.server.admission.CallMemory;
 import dev.paxoskv.node.server.admission.ClientConnection;
 import dev.paxoskv.node.server.admission.CredentialCheck;
 import dev.paxoskv.node.server.replica.request.RequestException;
+import dev.paxoskv.node.server.service.Denials;
 import dev.paxoskv.node.server.service.Logins;
 import dev.paxoskv.node.server.service.RequestContext;
 import dev.paxoskv.node.server.service.Services;
@@ -274,6 +275,7 @@ public final class Exchange {
             return interruption;
         }
         services.rejections().count(failure);
+        context.denied(Denials.of(failure));
         Problem problem = onlyReads ? Problem.ofRead(failure) : Problem.of(failure);
         if (problem.status() == 500) {
             LOG.error("Internal error in an HTTP request", failure);

@@ -6,6 +6,7 @@ import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.server.replica.NodeStatus;
 import dev.paxoskv.node.server.replica.request.RequestException;
 import dev.paxoskv.node.server.replica.request.StoreException;
+import dev.paxoskv.node.server.service.Denials;
 import dev.paxoskv.node.server.service.TimeException;
 import dev.paxoskv.node.server.service.auth.ProtectedAdministrationException;
 import dev.paxoskv.node.server.service.lock.LostPlaceException;
@@ -14,6 +15,7 @@ import dev.paxoskv.node.server.service.metrics.RequestMetrics.Outcome;
 import dev.paxoskv.node.server.undo.TooManyErasuresException;
 import dev.paxoskv.node.statemachine.DeniedException;
 import dev.paxoskv.node.statemachine.ReadView;
+import dev.paxoskv.node.statemachine.command.Denial;
 import dev.paxoskv.node.statemachine.command.ErrorCode;
 import dev.paxoskv.node.statemachine.command.Reply;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
@@ -164,6 +166,9 @@ public record Problem(int status, String code, String detail, Effect effect) {
 
     /** An error of the store. */
     public static Problem of(Reply.Failure failure) {
+        if (failure.denial() != null) {
+            return denied(failure.denial());
+        }
         ErrorCode code = failure.code();
         String name = code.name().toLowerCase(Locale.ROOT);
         return switch (code) {
@@ -247,6 +252,11 @@ public record Problem(int status, String code, String detail, Effect effect) {
         };
     }
 
+    /** A request for which its user lacks a permission. */
+    public static Problem denied(Denial denial) {
+        return none(403, "permission_denied", Denials.text(denial));
+    }
+
     /** A request of a client that has not logged in, or that may not do this. */
     public static Problem denied(ErrorCode code) {
         return switch (code) {
@@ -276,7 +286,7 @@ public record Problem(int status, String code, String detail, Effect effect) {
             case ProblemException known -> known.problem();
             case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
             case StoreException rejected -> of(rejected.failure());
-            case DeniedException rejected -> of(new Reply.Failure(rejected.code(), 0));
+            case DeniedException rejected -> of(new Reply.Failure(rejected.code(), 0, rejected.denial()));
             case ProtectedAdministrationException rejected ->
                 none(403, "permission_denied", String.valueOf(rejected.getMessage()));
             case LostPlaceException _ -> noLease();

@@ -137,7 +137,12 @@ final class WatchSending implements Subscription.Client<Void> {
         Problem problem = compactRevision == 0
                 ? Problem.overloaded(reason)
                 : Problem.of(new Reply.Failure(ErrorCode.COMPACTED, 0));
-        String document = (rejection == null ? problem : Problem.denied(rejection)).document(services.status());
+        if (rejection == ErrorCode.PERMISSION_DENIED) {
+            problem = Problem.denied(exchange.context().deniedWatch(watcher.request(), "403"));
+        } else if (rejection != null) {
+            problem = Problem.denied(rejection);
+        }
+        String document = problem.document(services.status());
         response.end("event: problem\ndata: " + document + "\n\n");
     }
 
