@@ -279,7 +279,7 @@ public record ClusterStatus(
                 "unreachable",
                 "is not reachable from " + node.name() + ": " + reason + ".",
                 "Check that it runs and is not frozen, and that " + node.name() + " can reach " + member.peerAddress()
- + ". If you give diagnose its endpoint too, the member can name its fault. Its log says if its version or its certificate is rejected. If its data is lost, replace the member.");
+                        + ". If you give diagnose its endpoint too, the member can name its fault. Its log says if its version or its certificate is rejected. If its data is lost, replace the member.");
     }
 
     private static boolean isFull(MemberStatus status) {

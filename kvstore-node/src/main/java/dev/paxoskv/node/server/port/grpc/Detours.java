@@ -120,8 +120,9 @@ public final class Detours implements ServerInterceptor {
         long now = System.nanoTime();
         long end = deadline == null ? ReturningCalls.NO_DEADLINE : now + deadline.timeRemaining(TimeUnit.NANOSECONDS);
         int detours = returning.arrived(attempt, end, now);
-        boolean isOnlyCall = call.getMethodDescriptor().getType().serverSendsOneMessage() && !returning.hasAnyOf(call.connection());
-if (lone.contains(call.connection(), now)) {
+        boolean isOnlyCall =
+                call.getMethodDescriptor().getType().serverSendsOneMessage() && !returning.hasAnyOf(call.connection());
+        if (lone.contains(call.connection(), now)) {
             call.movable(false);
         } else if (detours >= (isOnlyCall ? MOST_DETOURS_OF_ONLY_CALL : MOST_DETOURS)) {
             lone.stayed(call.connection(), now);

@@ -93,7 +93,7 @@ class DetoursTest {
         etcd.store.failWith(Kind.NO_LEADER);
 
         assertStaysAfter(2, () -> call(client(GO), KVGrpc.getPutMethod(), PUT), WRITE_BACK, NO_LEADER);
-sendAnotherCallBack();
+        sendAnotherCallBack();
         assertStaysAtLast(() -> call(client(GO), KVGrpc.getRangeMethod(), GET), BACK, NO_LEADER);
         assertStaysAtLast(() -> next(watch(client(GO, NEEDS_LEADER))), BACK, NO_LEADER);
         assertThat(call(client(GO), KVGrpc.getPutMethod(), PUT))
@@ -126,7 +126,7 @@ sendAnotherCallBack();
 
         Supplier<String> put = () -> call(client(GO, NEEDS_LEADER), KVGrpc.getPutMethod(), PUT);
         if (isObstructed) {
-            assertStaysAfter(2, put,  WRITE_BACK, NO_LEADER);
+            assertStaysAfter(2, put, WRITE_BACK, NO_LEADER);
         } else {
             assertThat(put.get()).isEqualTo(NO_LEADER);
         }
@@ -158,14 +158,18 @@ sendAnotherCallBack();
 
         etcd.store.obstruct(BRIEF);
         sendAnotherCallBack();
-assertStaysAtLast(() -> call(client(GO), KVGrpc.getPutMethod(), PUT), WRITE_BACK, SERVED);
+        assertStaysAtLast(() -> call(client(GO), KVGrpc.getPutMethod(), PUT), WRITE_BACK, SERVED);
 
         assertThat(next(watch)).isEqualTo(SERVED);
     }
 
     /** Beside another call, a call can return by chance. */
     private void sendAnotherCallBack() {
-        assertThat(call(client(GO), KVGrpc.getPutMethod(), PUT.toBuilder().setLease(1).build())).isEqualTo(WRITE_BACK);
+        assertThat(call(
+                        client(GO),
+                        KVGrpc.getPutMethod(),
+                        PUT.toBuilder().setLease(1).build()))
+                .isEqualTo(WRITE_BACK);
     }
 
     private static void assertStaysAtLast(Supplier<String> attempt, String sentBack, String last) {
