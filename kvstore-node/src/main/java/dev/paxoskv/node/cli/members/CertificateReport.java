@@ -1,5 +1,6 @@
 package dev.paxoskv.node.cli.members;
 
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.paxoskv.client.internal.wire.MemberStatus.Certificate;
 import dev.paxoskv.client.internal.wire.StatusReport;
@@ -20,7 +21,8 @@ record CertificateReport(List<StatusReport.Reported> members) {
     /** Null if the member has not said. */
     private static @Nullable List<Certificate> of(StatusReport.Reported member) {
         StatusReport.Own own = member.status();
-        return own == null ? null : own.report().security().certificates();
+        MemberStatus.Security security = own == null ? null : own.report().security();
+        return security == null ? null : security.certificates();
     }
 
     private static String silence(StatusReport.Reported member) {
