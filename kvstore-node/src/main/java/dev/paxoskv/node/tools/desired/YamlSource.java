@@ -200,7 +200,7 @@ final class YamlSource {
         for (Event each = parser.getEvent(); !each.is(Event.ID.SequenceEnd); each = parser.getEvent()) {
             all.add(template(each, depth));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private Tree.Folder template(Event event, int depth) {
