@@ -71,7 +71,7 @@ record GrpcDoor(ManagedChannel channel) implements Door {
             if (next instanceof Status end) {
                 return end.isOk()
                         ? answer.orElseGet(() -> new Answer("no_answer"))
-                        : EtcdAnswers.ofError(String.valueOf(end.getDescription()));
+                        : EtcdAnswers.ofError(withoutDetails(row, String.valueOf(end.getDescription())));
             }
             if (answer.isEmpty()) {
                 String json = JsonFormat.printer().preservingProtoFieldNames().print((Message) next);
@@ -79,6 +79,12 @@ record GrpcDoor(ManagedChannel channel) implements Door {
             }
         }
         return answer.get();
+    }
+
+    /** Only the services that etcd lacks may add the missing permission to its text. */
+    private static String withoutDetails(Row row, String error) {
+        boolean isOwn = method(row.etcd().method()).getFullMethodName().startsWith("paxoskv.");
+        return isOwn ? error.replaceFirst("(permission denied): the user \"\\w+\" has no permission to .+", "$1") : error;
     }
 
     /** The messages of a call, and then its status. */
