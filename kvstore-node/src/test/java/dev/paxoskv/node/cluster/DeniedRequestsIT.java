@@ -133,7 +133,8 @@ class DeniedRequestsIT {
         assertDenied(() -> kv.admin().compact(1), "administer", "the cluster");
         assertDenied(() -> kv.auth().user("root"), "read", "information about the user \"root\"");
         assertDenied(() -> kv.auth().role("root"), "read", "the role \"root\"");
-        assertDenied(() -> kv.watch(Keys.prefix("w/")).poll(PATIENCE), "read", "the prefix \"w/\"");
+        // before it opens a stream, the client reads the first key of the watch
+        assertDenied(() -> kv.watch(Keys.prefix("w/")).poll(PATIENCE), "read", "the key \"w/\"");
         try (Watch watch = kv.watch(Keys.prefix("shared/"))) {
             root.put("shared/a", "1");
             assertThat(watch.poll(PATIENCE)).isPresent();

@@ -209,6 +209,7 @@ class OpenApiTest extends HttpTestBase {
                     documented.keySet().removeIf(name -> name.equals("size") || name.endsWith("items[].size"));
                 }
                 documented.remove("items[].erased"); // this store has no undo history, so the records check it
+                documented.remove("items[].user_hidden"); // the same, because the examples run without a login
                 compare(route + " answer (see WITHOUT_RECORD)", documented, fieldsOfExamples(route));
             }
         }
