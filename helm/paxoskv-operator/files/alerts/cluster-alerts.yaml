@@ -137,7 +137,8 @@ spec:
           expr: |-
             paxoskv_space_free_bytes{paxoskv_dev_cluster!=""} / (paxoskv_space_volume_bytes{paxoskv_dev_cluster!=""} > 0) < 0.1
             or
-            1 - paxoskv_space_used_bytes{paxoskv_dev_cluster!=""} / (paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""} > 0) < 0.1
+            (paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""} - paxoskv_space_used_bytes{paxoskv_dev_cluster!=""})
+            / (paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""} > 0) < 0.1
           for: 5m
           labels:
             severity: critical
@@ -147,7 +148,8 @@ spec:
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvvolumealmostfull
         - alert: PaxosKVVolumeFillsUp
           expr: |-
-            1 - paxoskv_space_used_bytes{paxoskv_dev_cluster!=""} / (paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""} > 0) < 0.4
+            (paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""} - paxoskv_space_used_bytes{paxoskv_dev_cluster!=""})
+            / (paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""} > 0) < 0.4
             and predict_linear(paxoskv_space_used_bytes{paxoskv_dev_cluster!=""}[6h], 3 * 24 * 3600) > paxoskv_space_quota_bytes{paxoskv_dev_cluster!=""}
             or
             paxoskv_space_free_bytes{paxoskv_dev_cluster!=""} / (paxoskv_space_volume_bytes{paxoskv_dev_cluster!=""} > 0) < 0.4
