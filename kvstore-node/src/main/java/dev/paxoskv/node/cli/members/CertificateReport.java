@@ -1,7 +1,7 @@
 package dev.paxoskv.node.cli.members;
 
-import dev.paxoskv.client.internal.wire.MemberStatus;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.paxoskv.client.internal.wire.MemberStatus;
 import dev.paxoskv.client.internal.wire.MemberStatus.Certificate;
 import dev.paxoskv.client.internal.wire.StatusReport;
 import dev.paxoskv.client.internal.wire.Wire;

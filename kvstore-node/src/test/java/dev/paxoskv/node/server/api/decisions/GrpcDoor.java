@@ -84,7 +84,9 @@ record GrpcDoor(ManagedChannel channel) implements Door {
     /** Only the services that etcd lacks may add the missing permission to its text. */
     private static String withoutDetails(Row row, String error) {
         boolean isOwn = method(row.etcd().method()).getFullMethodName().startsWith("paxoskv.");
-        return isOwn ? error.replaceFirst("(permission denied): the user \"\\w+\" has no permission to .+", "$1") : error;
+        return isOwn
+                ? error.replaceFirst("(permission denied): the user \"\\w+\" has no permission to .+", "$1")
+                : error;
     }
 
     /** The messages of a call, and then its status. */
