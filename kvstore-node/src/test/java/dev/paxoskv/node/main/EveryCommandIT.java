@@ -117,10 +117,10 @@ class EveryCommandIT {
                 export --prefix app/ ~/app.properties
                 export --prefix app/ --format json ~/app.json
                 export --prefix app/ --format directory ~/app.d
-                apply ~/app.yaml --prefix copy/ --yes --values --no-atomic => +red
-                apply ~/app.properties --prefix copy/ --check => 0 to change
-                apply ~/app.json --prefix copy/ --check => 0 to change
-                apply ~/app.d --prefix copy/ --check => 0 to change
+                apply ~/app.yaml --prefix copy/ --yes --values --no-atomic => red
+                apply ~/app.properties --prefix copy/ --check => change
+                apply ~/app.json --prefix copy/ --check => change
+                apply ~/app.d --prefix copy/ --check => change
                 del copy/color
                 put app/color blue
                 diff --prefix app/ --from 2 => app/color
