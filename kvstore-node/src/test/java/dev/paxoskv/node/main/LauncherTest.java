@@ -376,6 +376,7 @@ class LauncherTest {
         assertThat(inTheImage("", "status")).contains(options).doesNotContain("-jar");
         assertThat(inTheImage("", "local", "--stop")).contains("-jar").doesNotContain(options);
         assertThat(inTheImage("", "snapshot", "status", "f")).contains("-jar").doesNotContain(options);
+        assertThat(inTheImage("", "setup", "renew", "d")).contains("-jar").doesNotContain(options);
     }
 
     @Test

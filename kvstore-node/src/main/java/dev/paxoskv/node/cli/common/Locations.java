@@ -32,6 +32,9 @@ public final class Locations {
                 .registerConverter(ArchiveLocation.class, text -> archive(console, text))
                 .registerConverter(OutputFile.class, text -> new OutputFile(console, file(console, noDirectory(text))))
                 .registerConverter(
+                        OutputFile.OrDirectory.class,
+                        text -> new OutputFile.OrDirectory(console, file(console, text), text.endsWith("/")))
+                .registerConverter(
                         OutputFile.OrObject.class,
                         text -> new OutputFile.OrObject(console, snapshot(console, noDirectory(text))));
     }

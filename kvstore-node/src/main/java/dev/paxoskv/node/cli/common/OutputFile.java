@@ -19,6 +19,20 @@ public sealed class OutputFile {
         }
     }
 
+    /** The same, or a new directory, if the other arguments of the command ask for one. */
+    public static final class OrDirectory extends OutputFile {
+        private final boolean endsWithSlash;
+
+        OrDirectory(Console console, SnapshotLocation named, boolean endsWithSlash) {
+            super(console, named);
+            this.endsWithSlash = endsWithSlash;
+        }
+
+        public boolean endsWithSlash() {
+            return endsWithSlash;
+        }
+    }
+
     /** A name such as {@code /dev/stdout} becomes the open stream, which keeps the position and the mode of a redirection. */
     OutputFile(Console console, SnapshotLocation named) {
         this.console = console;

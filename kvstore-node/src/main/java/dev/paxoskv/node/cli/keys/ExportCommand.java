@@ -84,7 +84,7 @@ public final class ExportCommand extends ClientCommand {
             paramLabel = "FILE",
             arity = "0..1",
             description = "The file to create, or an export to replace (default, or '-': standard output).")
-    private @Nullable OutputFile file;
+    private OutputFile.@Nullable OrDirectory file;
 
     public ExportCommand(Console console) {
         super(console);
@@ -98,6 +98,10 @@ public final class ExportCommand extends ClientCommand {
             }
             export(console.out());
             return ExitCode.OK;
+        }
+        if (file.endsWithSlash() && format != SourceFormat.DIRECTORY) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, file + "/ is a directory; name a file in it, or add --format directory");
         }
         long exported;
         try {

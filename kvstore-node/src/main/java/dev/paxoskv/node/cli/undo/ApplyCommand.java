@@ -263,7 +263,9 @@ public final class ApplyCommand extends ClientCommand {
         } catch (UnknownOutcomeException unknown) {
             throw new CommandFailure(
                     ExitCode.UNAVAILABLE,
-                    unknown.getMessage() + "\nall changes were written or none; --check shows which");
+                    unknown.getMessage() + "\nall changes were written or none; --check shows which. To roll them back,"
+                            + " find their revision with 'paxoskv history --prefix', and give it to 'paxoskv revert"
+                            + " --undo'");
         } catch (PaxosKvException error) {
             if (BulkWrites.isTooLarge(error.code())) {
                 throw PlanSteps.notAtomic("the plan exceeds one transaction of this cluster; use --no-atomic, or raise"
