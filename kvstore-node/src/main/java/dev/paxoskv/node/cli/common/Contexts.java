@@ -58,10 +58,17 @@ public final class Contexts {
 
     /** Returns the contexts of the user who runs the command. */
     public static Contexts ofUser() {
-        String home = System.getenv("XDG_CONFIG_HOME");
-        Path directory =
-                home == null || home.isEmpty() ? Path.of(System.getProperty("user.home"), ".config") : Path.of(home);
-        return new Contexts(directory.resolve("paxoskv").resolve("contexts.properties"));
+        return new Contexts(fileIn(System.getenv()));
+    }
+
+    /** Java's {@code user.home} ignores the variable HOME, with which scripts keep away from the user's own clusters. */
+    static Path fileIn(Map<String, String> environment) {
+        String config = environment.getOrDefault("XDG_CONFIG_HOME", "");
+        String home = environment.getOrDefault("HOME", "");
+        Path directory = config.isEmpty()
+                ? Path.of(home.isEmpty() ? System.getProperty("user.home") : home, ".config")
+                : Path.of(config);
+        return directory.resolve("paxoskv").resolve("contexts.properties");
     }
 
     /** Returns the names of all contexts. */

@@ -62,8 +62,6 @@ public final class NativeLauncher {
         }
         if (LaunchOptions.isNode(command)) {
             emptyReadyFile(environment.getOrDefault("PAXOSKV_READY_FILE", ""));
-        } else if ("?".equals(System.getProperty("user.home"))) { // the user is not in /etc/passwd
-            options.suggest("user.home", environment.getOrDefault("HOME", "?"));
         }
         File temporary = new File(environment.getOrDefault("TMPDIR", ""));
         if (temporary.isAbsolute() && temporary.isDirectory() && temporary.canWrite()) {

@@ -30,6 +30,14 @@ class ContextsTest {
     }
 
     @Test
+    void theFileFollowsTheVariablesOfTheShell() {
+        assertThat(Contexts.fileIn(Map.of("HOME", "/h"))).hasToString("/h/.config/paxoskv/contexts.properties");
+        assertThat(Contexts.fileIn(Map.of("HOME", "/h", "XDG_CONFIG_HOME", "/x")))
+                .hasToString("/x/paxoskv/contexts.properties");
+        assertThat(Contexts.fileIn(Map.of("HOME", ""))).startsWithRaw(Path.of(System.getProperty("user.home")));
+    }
+
+    @Test
     void secretsAreNotPrintable() {
         contexts.set("a", Map.of("user", "oidc:alice", "password", "secret", "pasword", "secret", "token", "secret"));
         contexts.set("b", Map.of("user", "bob:secret", "token-file", "/token"));
