@@ -12,8 +12,10 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -96,6 +98,25 @@ public final class Refusals {
                 .addListener(_ -> watch.closed(accepted.pipeline().get(SslHandler.class)));
     }
 
+    /**
+     * Returns why a handshake was refused. A client that just leaves was not: the health check of a load balancer, or a member
+     * that gives up on a slow one.
+     */
+    static Optional<String> causeOfHandshake(@Nullable Throwable failure) {
+        if (failure instanceof NotSslRecordException) { // its message can have the request, with a password
+            return Optional.of("this port needs TLS, but the client sent plain text");
+        }
+        if (!(failure instanceof SSLException)) {
+            return Optional.empty();
+        }
+        Throwable cause = Throwables.getRootCause(failure);
+        String text = String.valueOf(failure.getMessage());
+        String root = String.valueOf(cause.getMessage());
+        return cause instanceof ClosedChannelException || root.contains("user_canceled")
+                ? Optional.empty()
+                : Optional.of("the TLS handshake failed: " + (text.contains(root) ? text : text + ": " + root));
+    }
+
     /** Reports it if a library ends a connection of HTTP/2 with an error. */
     public static void watchHttp2(Channel channel, Http2Connection connection) {
         connection.addListener(new Http2ConnectionAdapter() {
@@ -142,15 +163,8 @@ public final class Refusals {
             }
         }
 
-        /** A client that just leaves, such as the health check of a load balancer, was not refused. */
         private void ended(@Nullable Throwable failure) {
-            if (failure instanceof NotSslRecordException) { // its message can have the request, with a password
-                log(client, port, "this port needs TLS, but the client sent plain text");
-            } else if (failure instanceof SSLException) {
-                String text = String.valueOf(failure.getMessage());
-                String root = String.valueOf(Throwables.getRootCause(failure).getMessage());
-                log(client, port, "the TLS handshake failed: " + (text.contains(root) ? text : text + ": " + root));
-            }
+            causeOfHandshake(failure).ifPresent(cause -> log(client, port, cause));
         }
     }
 }

@@ -3,8 +3,10 @@ package dev.paxoskv.node.platform.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetSocketAddress;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
 class RefusalsTest {
@@ -26,6 +28,18 @@ class RefusalsTest {
                 .containsExactly(
                         "refused a connection from a to port 2379: expired",
                         "refused a connection from b to port 2379: two?lines");
+    }
+
+    @Test
+    void aClientThatGivesUpAHandshakeWasNotRefused() {
+        SSLException canceled = new SSLException("Unexpected plaintext alert received: Alert: user_canceled");
+        SSLException closed = new SSLException("failure when writing TLS control frames", new ClosedChannelException());
+        SSLException rejected = new SSLException("Received fatal alert: certificate_unknown");
+
+        assertThat(Refusals.causeOfHandshake(canceled)).isEmpty();
+        assertThat(Refusals.causeOfHandshake(closed)).isEmpty();
+        assertThat(Refusals.causeOfHandshake(rejected))
+                .contains("the TLS handshake failed: Received fatal alert: certificate_unknown");
     }
 
     @Test
