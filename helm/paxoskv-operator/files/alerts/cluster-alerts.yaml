@@ -144,7 +144,7 @@ spec:
             severity: critical
           annotations:
             summary: The volume of PaxosKV member {{ $labels.pod }} is almost full
-            description: Only {{ $value | humanizePercentage }} of the space of {{ $labels.namespace }}/{{ $labels.pod }} is free. If the volumes of a majority are full, the cluster rejects writes that add data.
+            description: Less than 10% of the space of {{ $labels.namespace }}/{{ $labels.pod }} is free. If the volumes of a majority are full, the cluster rejects writes that add data.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvvolumealmostfull
         - alert: PaxosKVVolumeFillsUp
           expr: |-
@@ -159,7 +159,7 @@ spec:
             severity: warning
           annotations:
             summary: The volume of PaxosKV member {{ $labels.pod }} will be full soon
-            description: At the rate of the last six hours, {{ $labels.namespace }}/{{ $labels.pod }} will be full within three days. {{ $value | humanizePercentage }} is free.
+            description: At the rate of the last six hours, {{ $labels.namespace }}/{{ $labels.pod }} will be full within three days.
             runbook_url: https://github.com/paxoskv/paxoskv/blob/main/src-docs/operations/monitoring.md#paxoskvvolumefillsup
         - alert: PaxosKVCommitsSlow
           expr: |-

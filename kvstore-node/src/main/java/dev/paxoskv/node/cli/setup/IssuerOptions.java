@@ -41,7 +41,8 @@ final class IssuerOptions {
                     + " written");
         }
         if (key == null && !Files.exists(directory.authorityKey())) {
-            throw usage(directory.authorityKey() + " does not exist; name the key of the CA with --ca-key");
+            throw usage(directory.authorityKey() + " does not exist; name the directory that 'paxoskv setup cluster'"
+                    + " has written, or the key of the CA with --ca-key");
         }
         return Issuer.read(directory.authority(), key != null ? key : directory.authorityKey(), days(), console);
     }

@@ -52,16 +52,17 @@ final class NewFiles {
         return List.copyOf(files.keySet());
     }
 
-    void requireAbsent() {
+    /** @param advice is appended to the error */
+    void requireAbsent(String advice) {
         for (Path file : files.keySet()) {
             if (Files.exists(file, NOFOLLOW_LINKS)) {
-                throw new CommandFailure(ExitCode.ERROR, file + " exists already; nothing was changed");
+                throw new CommandFailure(ExitCode.ERROR, file + " exists already; nothing was changed" + advice);
             }
         }
     }
 
     void write() {
-        requireAbsent();
+        requireAbsent("");
         Deque<Path> created = new ArrayDeque<>();
         files.forEach((file, content) -> {
             try {

@@ -67,14 +67,15 @@ final class SetupUserCommand extends ClientCommand {
         Issuer issuer = issuing.of(directory, console);
         requireSameCluster(directory, issuer);
         NewFiles files = credentials(directory.user(name), issuer);
-        files.requireAbsent();
+        files.requireAbsent("; to change the permissions of the user, use 'paxoskv role'");
         try (PaxosKvClient client = endpoints.client()) {
+            user.create(client.auth());
             if (!client.auth().isEnabled()) {
                 console.err()
-                        .println("paxoskv: warning: authentication is disabled, so the permissions have no effect"
-                                + " until you run 'paxoskv auth enable'");
+                        .println("paxoskv: warning: authentication is not enabled yet. Nodes with the settings of"
+                                + " 'setup' enable it soon after their start, and reject applications until then. For"
+                                + " other nodes, run 'paxoskv auth enable'");
             }
-            user.create(client.auth());
         }
         files.write();
         SetupCommand.print(

@@ -237,7 +237,7 @@ public final class ApplyCommand extends ClientCommand {
             console.err().println("the values are hidden, because they can be secrets; --values shows them");
         }
         if (check && steps.writes() + leased > 0) {
-            throw new CommandFailure(ExitCode.CONFLICT, (steps.writes() + leased) + " keys have drifted");
+            throw new CommandFailure(ExitCode.CONFLICT, "keys that have drifted: " + (steps.writes() + leased));
         }
         if (leased > 0) {
             throw PlanSteps.notAtomic(leased + " keys of the file have a lease in the cluster, which a write would"

@@ -19,7 +19,8 @@ final class SpaceAdvice {
                 .formatted(size(shares.dataBytes()), size(shares.historyBytes()), size(shares.logBytes()));
         if (shares.deadBytes() > shares.dataBytes() + shares.historyBytes() + shares.logBytes()) {
             return parts + "The other " + size(shares.deadBytes())
-                    + " are dead space, which a full member frees by itself. If this lasts, add space.";
+                    + " are dead space, which a full member frees by itself, or foreign files in its data directory."
+                    + " If this lasts, move such files away, or add space.";
         }
         // users cannot shorten the log, so it decides only if little else is left
         if (shares.logBytes() > 9 * (shares.dataBytes() + shares.historyBytes())) {

@@ -71,7 +71,7 @@ class SetupIT {
         succeeds("keys --prefix flags/" + endpoint + SHOP);
         assertThat(run("put flags/new on" + endpoint + SHOP).errors()).contains("403");
         assertThat(run("get other" + endpoint + SHOP).errors()).contains("403");
-        assertThat(run(shop).errors()).contains("exists already");
+        assertThat(run(shop).errors()).contains("exists already", "paxoskv role");
 
         succeeds("setup user ~/prod billing --read a/" + asRoot);
         assertThat(succeeds("role get billing" + asRoot)).isEqualToIgnoringNewLines("read prefix 'a/'");

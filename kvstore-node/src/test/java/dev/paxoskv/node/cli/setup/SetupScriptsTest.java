@@ -58,7 +58,10 @@ class SetupScriptsTest {
         succeeds("prod/servers/n1/install release.tar.gz; echo mine >> root/etc/paxoskv/node.env");
         setup("renew", file("prod").toString());
 
-        assertThat(succeeds("prod/servers/n1/install release.tar.gz")).contains("kept root/etc/paxoskv/node.env");
+        assertThat(shell("prod/servers/n1/install typo.tar.gz").errors()).contains("typo.tar.gz does not exist");
+        assertThat(succeeds("prod/servers/n1/install release.tar.gz"))
+                .contains("kept root/etc/paxoskv/node.env", "replaced the certificate");
+        assertThat(succeeds("prod/servers/n1/install")).doesNotContain("replaced");
 
         assertThat(file("root/etc/paxoskv/node.env")).content().endsWith("mine\n");
         assertThat(file("root/etc/paxoskv/node.pem")).hasSameTextualContentAs(file("prod/servers/n1/node.pem"));

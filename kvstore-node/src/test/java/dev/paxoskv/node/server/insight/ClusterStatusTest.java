@@ -243,6 +243,7 @@ class ClusterStatusTest {
         "2, 60, 30, false, history 60.0 MiB",
         "2, 60, 30, false, Compact the history",
         "2, 0, 30, false, 68.0 MiB are dead space",
+        "2, 0, 30, false, foreign files in its data directory",
         "39, 0, 30, false, delete keys",
         "39, 1, 60, false, delete keys",
         "5, 1, 94, false, shortens its log",
