@@ -39,7 +39,7 @@ record ShellBlock(String page, int line, String mark, String text) {
     private static final Map<String, Pattern> REASONS = Map.of(
             "starts a build", Pattern.compile("\\./mvnw |deploy/(?:images/|release|local/up --native)"),
             "runs a long test", Pattern.compile("/src/(?:bench|e2e)/|/check-kernels "),
-            "needs other software", Pattern.compile("\\b(?:docker|openapi-generator-cli|spin)\\b"),
+            "needs other software", Pattern.compile("\\b(?:consul|docker|openapi-generator-cli|spin)\\b"),
             "installs a service", Pattern.compile("\\bsudo "));
 
     /** Commands that need Kubernetes, other software or root, that take minutes, and a placeholder for arguments. */
