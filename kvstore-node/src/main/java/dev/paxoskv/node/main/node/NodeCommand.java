@@ -282,7 +282,8 @@ public final class NodeCommand implements Callable<Integer> {
         }
         if (EtcdDirectory.hasDataOfEtcd(directory)) {
             Logger.getLogger(NodeCommand.class.getName())
-                    .warning(directory + " also has data of etcd, which this node does not serve");
+                    .warning(directory + " also has data of etcd, which this node does not serve. If you need that"
+                            + " data, save a snapshot of etcd, and restore it with 'paxoskv snapshot restore'");
         }
     }
 

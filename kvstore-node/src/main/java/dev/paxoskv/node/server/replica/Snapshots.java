@@ -250,7 +250,7 @@ final class Snapshots implements SnapshotServer {
             } else if (each.space.isExceeded(space.get(), now - each.madeNanos, each.sentBytes)) {
                 LOG.warnf(
                         "Closed a snapshot whose reader is too slow (%d MiB sent): this node needs the space of old"
-                                + " data",
+                                + " data. Give the reader a faster network or disk, or retry when clients write less",
                         each.sentBytes >> 20);
                 release(each);
             }

@@ -41,7 +41,10 @@ public final class StandardStreams {
                 new FileOutputStream(stream),
                 QUEUE_BYTES,
                 LINE_PATIENCE,
-                lines -> LOG.warnf("dropped %d lines of this log, because it was not read in time", lines));
+                lines -> LOG.warnf(
+                        "dropped %d lines of this log, because it was not read in time; check the program that reads"
+                                + " it, such as journald or the container runtime",
+                        lines));
     }
 
     /** Returns the queue for the console log. Quarkus must have read its configuration. */

@@ -337,7 +337,9 @@ final class InboundStreams {
     void brokeProtocol(InboundStream stream, MalformedException broken) {
         MemberId from = stream.from();
         if (from.equals(MemberId.NONE)) {
-            LOG.warnf("rejected non-peer connection on the peer port: %s", broken.getMessage());
+            LOG.warnf(
+                    "rejected non-peer connection on the peer port: %s; keep other programs away from this port",
+                    broken.getMessage());
         } else {
             LOG.errorf(
                     "member %s violated the peer protocol and is rejected for %d s: %s",
