@@ -29,6 +29,22 @@ Text, bytes and durations
 Threads, forks and asyncio
     Many threads can use a client, which reuses its connections. In a forked child, copies and watches continue at
     their first use, and leases and locks stay with the parent. `async for` and `async with` work too.
+
+    In the child, `is_held` says whether the parent still holds a lease or a lock, and only the parent runs `on_loss`.
+    The `on_change` of a copy gets all changes since the fork, and repeats a call that the fork has interrupted. If
+    `on_change` itself forks, it is never called in that child. If a thread other than the main thread forks, end the
+    child with `os._exit`, because the thread of a copy would keep it alive.
+
+    A client can be pickled, unless it has an `ssl_context`, or a lambda as its `token`. A worker that inherits no
+    objects must create its own watches, copies, renewed leases and locks.
+
+gevent and eventlet
+    Apply the monkey patches before you import this module. A child may also call gevent's `patch_all()` right after
+    the fork, as a worker of gunicorn does, if the parent imported gevent before it called `copy`.
+
+    Under gevent, only the native thread that has opened a watch can read it, and others get `greenlet.error`. For
+    this reason, `poll` and `async for` do not work after `patch_all(thread=False)`, which grequests calls. Create
+    copies and renewed leases outside gevent's thread pool, because their greenlets stop there when the task ends.
 """
 
 from ._blocks import opening
