@@ -1,4 +1,26 @@
-"""One run of the figure "kubeshape" of compare-etcd: the members, their client, and the phases of the load."""
+"""One run of the figure "kubeshape" of compare-etcd: the members, their client, and the phases of the load.
+
+Each phase reports the p99 and the longest wait of the small writes. A failed write is repeated for up to 30 seconds.
+
+  filling   64 writers create all pods, and then update the share that --rewrite names, beside only the small writes
+  steady    the traffic alone, for --seconds, after a warm-up
+  list      a client lists all pods at the leader; before that, once without the traffic, to measure its CPU time
+  compact   the leader compacts the history up to the end of "steady"
+  snapshot  a client saves a snapshot of the leader
+  restore   that snapshot is restored on the same disk as another cluster of one member, until this serves a read
+  --starve  each member is limited to so many cores. Then the cluster must recover: all earlier writes have ended,
+            and nine later ones in a row have taken less than 250 ms
+  restart   a follower is killed and started again, until it serves a linearizable read
+  rolling   each member is stopped with SIGTERM and started again, the leader last
+  replace   a follower is removed. A learner with an empty disk takes its place, and becomes a voter
+
+With --members 1, there is no rolling restart, "restart" kills the only member, and "replace" adds a second one.
+The disk needs room for three copies of the store.
+
+Each watcher must get each write once and in order, and no event after a progress notification that covers it.
+A read must not be older than the last acknowledged write, and a list must have the number of objects of its revision.
+A condition may fail only after a write whose outcome is unknown.
+"""
 
 import argparse
 import contextlib

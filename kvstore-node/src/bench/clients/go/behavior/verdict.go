@@ -1,3 +1,11 @@
+// The verdicts of a scenario. Only the last two fail the comparison.
+//
+//   - served: the programs and the neighbor got the right answers.
+//   - late once: a timeout or a lost lock did not recur in two more attempts.
+//   - served by none: the subject and all controls failed.
+//   - WORSE: the subject failed, and a control did not.
+//   - BROKEN: the subject died, gave a wrong answer, or kept a budget in use.
+
 package main
 
 import (

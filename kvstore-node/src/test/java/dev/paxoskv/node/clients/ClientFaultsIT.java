@@ -20,6 +20,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * One table of faults for each {@link Program}: the clients, Python's runtimes, and releases. A fault hits the first endpoints, and the
  * second one is the leader. The property {@code clients.faults} selects rows, such as {@code frozen,cut_off}.
+ * {@code clients.server} names a native executable for the members alone, and {@code clients.patience} sets the seconds
+ * to wait for a condition.
+ *
+ * <p>Each client has a watch, a lease and a lock, and waits for a second lock. A fault that leaves it a working member
+ * must do no harm, except that its first write may fail, because that can go to the member that has just served it.
+ * Otherwise owners must learn of their loss. The clients of the last release are controls: they must work before the
+ * fault, and what they fail afterwards is only printed. The test has no TLS, and loses no packets of the clients.
  */
 @Tag("full")
 class ClientFaultsIT {

@@ -16,7 +16,23 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the {@link AdminCampaign}. See "A careless administrator" in {@code internals/testing.md} for its properties. */
+/**
+ * Runs the {@link AdminCampaign} while clients write and watch at each node. It does not cut the network. The rules:
+ *
+ * <ul>
+ *   <li>Each node is either out or serves the same history as the others. Only nodes that a mistake has hit are out.
+ *   <li>Each watch delivers that history without a gap, or ends. No client sees a write that was reported as not done.
+ *   <li>The repair does not know the mistakes, follows the advice of the nodes, and ends in a healthy cluster.
+ *   <li>While a quorum serves, no advised command harms the other members, even with options that override a refusal.
+ *   <li>Acknowledged writes survive. A fork, a recovery and a restore that replaces the cluster may lose those since
+ *       the previous repair, and a node that ran on its own loses those that it took.
+ * </ul>
+ *
+ * <p>The property {@code careless.seed} selects the order of the actions and their targets, but not the timing.
+ * {@code careless.actions} names actions, such as {@code wipe,fork}, and {@code careless.steps} sets their number.
+ * {@code careless.size} and {@code careless.tls} select a variant, and {@code careless.patience} sets the seconds to
+ * wait for a condition. A failure prints the properties that repeat the run.
+ */
 @Tag("full")
 class CarelessAdministratorIT {
     private static final long SEED = Long.getLong("careless.seed", 1);
