@@ -9,6 +9,11 @@ import java.util.function.BiConsumer;
 /**
  * What a node uses if Linux offers it. An old kernel, a sandbox or a hardened unit can refuse each of these. The code that gets
  * the refusal continues without the feature, and calls {@link #reportMissing}, so that the log and {@code diagnose} show it. Thread-safe.
+ *
+ * <p>{@code /proc} itself is not optional, because the C library reads {@code /proc/self/maps}. These need no entry,
+ * because the C library, Java and Netty have replacements: {@code getrandom}, {@code madvise}, {@code rseq}, {@code
+ * sched_getaffinity}, {@code statx}, {@code TCP_INFO}, {@code TCP_USER_TIMEOUT}, {@code /proc/sys}, and {@code /sys}
+ * except for the limits of the cgroup.
  */
 public enum HostFeature {
     EPOLL(

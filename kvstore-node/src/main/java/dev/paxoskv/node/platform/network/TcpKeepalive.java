@@ -21,7 +21,7 @@ import jdk.net.ExtendedSocketOptions;
 public final class TcpKeepalive {
     private static final int IDLE_SECONDS = 30;
 
-    /** The pause after a probe that gets no answer. */
+    /** The pause after a probe that gets no answer. By default, Linux closes the connection after 9 such probes. */
     private static final int RETRY_SECONDS = 15;
 
     private TcpKeepalive() {}

@@ -20,7 +20,8 @@ import java.util.TreeMap;
  * its own journal lacks has lost promises or votes. Only that member compares, so a late message raises no alarm. It knows
  * which process wrote each part of its journal, so a journal that has grown again since the rollback still differs.
  *
- * <p>Losing the saved state loses evidence, but never raises an alarm. Not thread-safe.
+ * <p>Losing the saved state loses evidence, but never raises an alarm. The state is saved in the background, so a crash
+ * loses about its last second, or up to a minute on a slow disk. A full volume saves none. Not thread-safe.
  */
 public final class JournalHistory {
     private static final int MAX_WRITERS = 256;

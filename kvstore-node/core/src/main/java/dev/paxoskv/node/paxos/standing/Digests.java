@@ -17,7 +17,13 @@ import java.util.stream.Stream;
  */
 final class Digests {
     private static final int RECENT = 4096;
+
+    /**
+     * Older anchors are dropped. A member with different data that returns after dozens of elections may therefore find
+     * no common slot. If it then needs a snapshot, that replaces its data without an alarm.
+     */
     private static final int MAX_ANCHORS = 512;
+
     private static final Digest NONE = new Digest(0, 0);
 
     private final long[] recentSlots = new long[RECENT];
