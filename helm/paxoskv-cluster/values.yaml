@@ -85,6 +85,7 @@ ingress:
     className: ""
     annotations: {}
     pathType: Prefix
+    # Without paths, a host serves only /api/v1/kv. Require a login before you add /ui and /api/v1 for the console.
     # - host: kv.example.org
     #   paths: [/api/v1/kv]
     hosts: []

@@ -43,6 +43,9 @@ public final class ClientBuilder {
      * Begins with the variables that also configure the command line, such as {@code PAXOSKV_ENDPOINTS}, {@code PAXOSKV_CACERT}
      * and {@code PAXOSKV_USER}. The other methods override them. It reads no contexts.
      *
+     * <p>The login is the first of {@code PAXOSKV_TOKEN}, {@code PAXOSKV_USER} and {@code PAXOSKV_TOKEN_FILE} that is
+     * set. {@code PAXOSKV_TIMEOUT} sets both {@code timeout} and {@code retryFor}. Files must be in UTF-8.
+     *
      * @throws IllegalArgumentException if a variable is invalid, or if an empty or misspelled one may have been meant to select
      *     another cluster
      */

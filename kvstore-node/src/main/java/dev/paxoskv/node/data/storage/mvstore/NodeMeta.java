@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The node's own entries in the meta map; those of the state machine have another prefix. */
 final class NodeMeta {
-    /** The current format. No release has written the formats between {@link #TWO_MAPS} and this one. */
+    /** The current format, since release 0.1-b. No release has written those between {@link #TWO_MAPS} and it. */
     static final int FORMAT = 5;
 
-    /** The format with the state in two maps, and the log's entries in a third. A start converts it. */
+    /** The format of 0.1-a, with the state in two maps, and the log's entries in a third. A start converts it. */
     static final int TWO_MAPS = 1;
 
     private static final String KEY_FORMAT = "node/format";
