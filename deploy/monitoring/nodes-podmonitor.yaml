@@ -1,4 +1,6 @@
 # Scrapes the members of all clusters. For single clusters, set spec.monitoring.serviceMonitor instead.
+# One PodMonitor finds the members in all namespaces. ServiceMonitors stay, because many installations select
+# only those.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

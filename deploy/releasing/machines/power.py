@@ -2,6 +2,10 @@
 
 One node has its data on ext4, and one on XFS. Each is a cluster of its own, so that no other member can replace a
 lost write.
+
+The clients run on the host, which cuts the power by killing QEMU. The emulated disks then lose the blocks that were not
+flushed: all of them after one cut, and a random half after the next. Before the first kind of cut, the nodes create no
+checkpoint, so only the journal has the writes. Before the second kind, they create checkpoints and segments often.
 """
 
 import itertools

@@ -20,6 +20,12 @@ The disk needs room for three copies of the store.
 Each watcher must get each write once and in order, and no event after a progress notification that covers it.
 A read must not be older than the last acknowledged write, and a list must have the number of objects of its revision.
 A condition may fail only after a write whose outcome is unknown.
+
+To see where a write spends its time, run `perf record -g` on native members for the shares of CPU, and start them with
+-XX:+PrintGC for the pauses. To follow single writes, set uprobes on KvService.txn, Replica.write,
+OpenRequests.addWrite, Replicator.propose, Learner.deliver, ResultReporter.finished and Call.send, which a write passes
+in this order. A typical write waits for the processing of messages, and not for the disk. Most of the slowest ones meet
+a pause of the garbage collector.
 """
 
 import argparse

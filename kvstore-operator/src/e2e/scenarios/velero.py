@@ -1,4 +1,8 @@
-"""Velero saves members under load. The manual's commands restore them beside the original, and in place."""
+"""Velero saves members under load. The manual's commands restore them beside the original, and in place.
+
+This uses Velero's file system backup, with Kopia and MinIO. The copy must become a cluster of its own, while no write
+to the original fails. After the restore in place, the commands in the status must recover the cluster.
+"""
 
 import base64
 import hashlib

@@ -24,7 +24,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exactly-once writes of all three clients on real members. */
+/**
+ * Exactly-once writes of all three clients on real members.
+ *
+ * <p>Workers make unconditional writes while some results are dropped and members are killed. No caller may see an
+ * error, and the history of each member must have each write once, at the revision that its caller got.
+ */
 @Tag("ci")
 class ExactlyOnceIT {
     private static final int WRITES = Tier.size(1_200, 100_000);

@@ -27,7 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real clients keep running behind HAProxy while {@code follow cutover} moves them from a real etcd. */
+/**
+ * Real clients keep running behind HAProxy while {@code follow cutover} moves them from a real etcd.
+ *
+ * <p>Rivals for a lock or a role must never be two owners. The test prints the longest pause between two writes of an
+ * API server. The property {@code move.megabytes} fills the store with that much other data.
+ */
 @Tag("full")
 @Timeout(1800)
 class CutoverClientsIT {

@@ -22,7 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --decode} shows each object as a real API server does, which is what {@code kubectl get -o json} prints. */
+/**
+ * {@code --decode} shows each object as a real API server does, which is what {@code kubectl get -o json} prints.
+ *
+ * <p>The test writes some objects to {@code target/recorded.jsonl}. {@code KubernetesObjectTest} checks a copy of that
+ * file without an API server.
+ */
 @Tag("full")
 @Timeout(900)
 class KubernetesObjectsIT {

@@ -7,7 +7,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** A page stays fluid if its size does not grow with the data. Times depend on the machine, so they are only printed. */
+/**
+ * A page stays fluid if its size does not grow with the data. Times depend on the machine, so they are only printed.
+ *
+ * <p>The property {@code console.keys} sets the number of keys, at least 2,000. {@code console.patience} sets the
+ * seconds that all browser tests wait for a step.
+ */
 @Tag("full")
 class ConsoleScaleIT extends ConsoleTestBase {
     private static final int KEYS = Integer.getInteger("console.keys", 100_000);

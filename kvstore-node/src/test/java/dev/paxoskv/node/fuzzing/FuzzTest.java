@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>Inputs that reach new code, or that make a parser fail, stay in {@code target/fuzz}. The next run begins with
  * them.
+ *
+ * <p>A long run of all parsers also needs {@code -Dtest.timeout=0}, and runs them side by side with {@code
+ * -Djunit.jupiter.execution.parallel.enabled=true}.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class FuzzTest {

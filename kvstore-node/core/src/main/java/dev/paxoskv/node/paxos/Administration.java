@@ -101,6 +101,7 @@ final class Administration {
         } else if (!isFree()) {
             answer(request, busy());
         } else if (now < movingUntil && affectsQuorum(wanted)) {
+            // a member that has moved may be cut off, and must not count for a quorum before the leader would notice
             // the asking node retries after this reason
             answer(
                     request,

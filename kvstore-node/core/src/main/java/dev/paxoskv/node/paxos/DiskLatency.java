@@ -10,6 +10,10 @@ import java.util.List;
  *
  * <p>A disk that hangs reports no error, and heartbeats and elections need no disk. Without this class, a leader would keep
  * leading with a disk that hangs.
+ *
+ * <p>A leader steps down when its oldest write is late and the other members have chosen something without it, unless
+ * their disks are slow too. A candidate allows for a slow disk only after a failed ballot, so that a member with a fast
+ * one can win first.
  */
 final class DiskLatency {
     /** The memory that a write uses in addition to its entries. */

@@ -20,6 +20,10 @@ import java.util.function.BooleanSupplier;
  * Decides when a leader's messages leave: at once for a {@link QuickQuorum} and for members whose clients wait, with the news
  * that a slot is chosen for members with watchers, and at the next tick for all others. It only delays and drops messages, as
  * the network may, so its mistakes do not affect safety.
+ *
+ * <p>Nothing is held while the leader is new or leaving, the members are changing, or the load is light. Nothing is
+ * held for a member that has asked for a read index within an election timeout, or that has not been told yet that the
+ * commands of its own clients are chosen.
  */
 final class Dispatch {
     /** With slower syncs, a race of all disks gains more time than a saved frame. */

@@ -34,6 +34,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A peer counts as reachable for an election timeout after its last response, and longer if its responses have been slow.
  * So a lost packet or a slow link does not look like a dead peer. A leader whose host refuses connections is lost at once.
+ *
+ * <p>A leader that hears of a higher leader stops even without a promise of that ballot, because without writes nothing
+ * would raise its promise. If several nodes could start an election, all but the one with the highest id wait for
+ * another round.
+ *
+ * <p>A follower that has missed three heartbeats uses a member that still hears the leader as a relay, which never
+ * forwards to another relay. Moving the leadership to that member would not help if no member reaches all others.
  */
 final class Election {
     private static final long NEVER = Long.MIN_VALUE / 2;

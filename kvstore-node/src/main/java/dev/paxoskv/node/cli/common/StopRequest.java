@@ -11,6 +11,9 @@ import org.jline.utils.Signals;
  *
  * <p>A shutdown hook cannot change the exit code without cutting the other hooks short. Java has no standard API for signals,
  * so this uses that of JLine. If Java does not allow a handler, as with {@code -Xrs}, the signal keeps its effect.
+ *
+ * <p>In the native executable, JLine needs the entries for {@code sun.misc.Signal} in the reachability metadata. {@code
+ * ExitCodeIT} fails without them.
  */
 public final class StopRequest implements AutoCloseable {
     private static final int AFTER_HANGUP = 129;

@@ -10,6 +10,9 @@ import java.util.function.LongSupplier;
  *
  * <p>What must stay free grows with the square root of what the client holds. So one client alone can use three quarters, and
  * clients that hold a sixty-fourth each leave twice that. Pure, and not thread-safe.
+ *
+ * <p>A message must leave a quarter of sqrt(held * size of the pool) free, where <em>held</em> includes the message. In
+ * a pool of 64 MiB, that is 0.5 MiB for a client that then holds 64 KiB, 2 MiB for 1 MiB, and 14 MiB for 49 MiB.
  */
 final class BufferPool {
     private static final int HEADROOM_DIVISOR = 4;

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the versions to which the index refers. The newest values of keys are cached when they are written, with the number of
  * their change as the stamp; all others come from their blocks. One thread writes; any thread may read.
+ *
+ * <p>Most of the cache holds such single versions, because superseded versions would fill a cache of whole blocks.
  */
 final class Values {
     /** A larger value is a block by itself, which the cache of blocks takes when someone reads it. */

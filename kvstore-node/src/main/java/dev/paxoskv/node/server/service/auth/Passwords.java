@@ -10,6 +10,9 @@ import javax.crypto.spec.PBEKeySpec;
 /**
  * Hashes passwords with PBKDF2, which is slow on purpose. It also checks passwords that etcd has hashed with bcrypt, because a
  * restored snapshot of etcd has such users. Calls block.
+ *
+ * <p>The JDK's PBKDF2 is used as it is. Cloning the hash state of the padded key would save only about a tenth of the
+ * time, and would let each wrong password create much more garbage.
  */
 final class Passwords {
     /** The number of iterations that OWASP recommends for PBKDF2 with HMAC-SHA-512. */

@@ -19,6 +19,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Compares the answers to scripts of requests with those of etcd, field by field. The answers of etcd 3.7.4 are in files. To
  * record them again, run {@link #main} against an etcd with an empty store.
+ *
+ * <p>The results of Status, Hash, HashKV, Snapshot, MoveLeader and the service Cluster depend on the server, so only
+ * their errors are compared.
  */
 @Tag("ci")
 class RecordedAnswersTest {

@@ -44,7 +44,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The OpenAPI document has exactly the routes, parameters and fields of the code. */
+/**
+ * The OpenAPI document has exactly the routes, parameters and fields of the code.
+ *
+ * <p>Headers, error statuses and the events of a watch are not compared.
+ */
 @QuarkusTest
 @TestProfile(LocalStoreProfile.class)
 @Timeout(300)
