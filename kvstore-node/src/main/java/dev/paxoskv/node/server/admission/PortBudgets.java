@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
  * What the clients of one port share, whichever protocol they speak. Thread-safe.
  *
  * <p>Each open call takes one <em>place</em>. Of the places that other connections do not use, one connection can take
- * three quarters for its watch streams, likewise for its waiting calls, and half for its short calls. The connection
- * that a crowded port is reading can take eight ninths.
+ * three quarters for its watch streams, likewise for its waiting calls, and half for its short calls.
+ * While a crowded port reads its busy connections one after the other, the last share is eight ninths.
  */
 public final class PortBudgets {
     /** The limit for the watch streams of a connection, and that for its waiting calls. jetcd has a stream for each watcher. */
