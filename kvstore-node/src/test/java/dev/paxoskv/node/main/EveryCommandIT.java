@@ -117,11 +117,11 @@ class EveryCommandIT {
                 export --prefix app/ ~/app.properties
                 export --prefix app/ --format json ~/app.json
                 export --prefix app/ --format directory ~/app.d
-                apply ~/app.yaml --prefix copy/ --yes --values --no-atomic => red
-                apply ~/app.properties --prefix copy/ --check => change
-                apply ~/app.json --prefix copy/ --check => change
-                apply ~/app.d --prefix copy/ --check => change
-                del copy/color
+                apply ~/app.yaml --prefix copy-FORMAT/ --yes --values --no-atomic => red
+                apply ~/app.properties --prefix copy-FORMAT/ --check => change
+                apply ~/app.json --prefix copy-FORMAT/ --check => change
+                apply ~/app.d --prefix copy-FORMAT/ --check => change
+                once del --prefix copy-
                 put app/color blue
                 diff --prefix app/ --from 2 => app/color
                 revert --prefix app/ --to 2 --yes
