@@ -281,7 +281,15 @@ class ApplyCommandTest extends HttpTestBase {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a.yaml", "a.properties", "a.json", "a.json --format json", "a --format directory", "a/ --format directory"})
+    @ValueSource(
+            strings = {
+                "a.yaml",
+                "a.properties",
+                "a.json",
+                "a.json --format json",
+                "a --format directory",
+                "a/ --format directory"
+            })
     void appliesWhatExportWrites(String target) {
         put("app/a b", "007");
         put("app/db/cert", "x\ny\n");
