@@ -10,11 +10,11 @@ export const search: DefaultTheme.Config['search'] = {
       /^src-docs\/(internals\/|contributing)/.test(env.relativePath) ? '' : markdown.render(source, env),
     miniSearch: {
       options: {
-        // Drops words without a meaning of their own, and finds "nodes" by "node".
+        // Drops words without a meaning of their own, and finds "nodes" by "node", and "maximum" by "max".
         processTerm: (word: string): string | null =>
           /^(a|an|the|to|of|in|on|for|from|with|and|or|my|i|how|do)$/i.test(word)
             ? null
-            : word.toLowerCase().replace(/(?<=\w\w[^su])s$/, ''),
+            : word.toLowerCase().replace(/(?<=\w\w[^su])s$|(?<=^max)imum$/, ''),
       },
       searchOptions: {
         // Of a pasted line, only the start of the message counts: not the fields of gRPC, REST or a log before it.
