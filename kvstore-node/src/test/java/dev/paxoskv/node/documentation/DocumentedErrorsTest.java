@@ -21,7 +21,7 @@ class DocumentedErrorsTest {
 
     private static final Pattern SHORTENED = Pattern.compile("`((?:[a-z]+ ){3,})…`");
 
-    /** Mistakes in the arguments of a request, which need no remedy or name it themselves. */
+    /** Mistakes in the arguments of a request, which need no remedy. */
     private static final Set<String> SELF_EXPLANATORY = Set.of(
             "a compare has the unknown",
             "authentication is not enabled",
@@ -35,7 +35,6 @@ class DocumentedErrorsTest {
             "role name already exists",
             "role name is empty",
             "role name not found",
-            "the lists of the request have more than",
             "the node chooses the id of a session",
             "user name already exists",
             "user name not found");
