@@ -1,6 +1,7 @@
 """One run of the figure "kubeshape" of compare-etcd: the members, their client, and the phases of the load.
 
 Each phase reports the p99 and the longest wait of the small writes. A failed write is repeated for up to 30 seconds.
+A list, a snapshot and a restart are repeated until 500 small writes have run beside them, and their time is the mean.
 
   filling   64 writers create all pods, and then update the share that --rewrite names, beside only the small writes
   steady    the traffic alone, for --seconds, after a warm-up
@@ -34,10 +35,11 @@ import json
 import os
 import select
 import shutil
+import statistics
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 import control_groups
 from kubeshape_members import Members, System
@@ -54,6 +56,7 @@ CHECKS = {
     "wrong_reads": "stale reads or wrong lists",
 }
 PODS_PER_NODE = 30
+FEWEST_WRITES = 500  # for a p99
 WARM_UP_SPEED = 3  # times the usual rate
 RECONNECT_SECONDS = 2  # for the clients of a member that has started
 HEALTHY_SECONDS = 6  # etcd refuses changes of members until all have been connected for five seconds
@@ -138,6 +141,13 @@ class Run:
             yield figures
         self.record(title, {"p99 ms": writes["p99"], "longest wait ms": writes["longest"], **figures})
 
+    def repeated(self, action: Callable[[], float]) -> float:
+        """Repeats a short action beside the traffic, and returns the mean of its seconds."""
+        seconds = [action()]
+        while not self.options.quick and self.ask("count")["small_writes"] < FEWEST_WRITES:
+            seconds.append(action())
+        return statistics.mean(seconds)
+
     def load(self) -> None:
         self.phase = "fill"
         self.fill()
@@ -211,7 +221,7 @@ class Run:
         seconds = self.ask("list", member=leader)["seconds"]
         self.record("a list alone", {"s": seconds, "CPU s": members.cpu_seconds() - cpu})
         with self.step("a list") as figures:
-            figures["s"] = self.ask("list", member=leader)["seconds"]
+            figures["s"] = self.repeated(lambda: self.ask("list", member=leader)["seconds"])
         self.record("peak memory, with the list", {"MiB": max(members.statistic("status", "VmHWM")) / 1024})
 
     def compact(self) -> None:
@@ -224,7 +234,7 @@ class Run:
         """The time includes a sync of the file, as in etcdctl. The writes end before it, as they share the disk."""
         leader, file = self.members.leader(), self.snapshot_file
         with self.step("a snapshot"):
-            seconds = self.ask("snapshot", member=leader, file=str(file))["seconds"]
+            seconds = self.repeated(lambda: self.ask("snapshot", member=leader, file=str(file))["seconds"])
         started = time.monotonic()
         with file.open("rb") as saved:
             os.fsync(saved)
@@ -247,9 +257,14 @@ class Run:
     def restart(self) -> None:
         """Kills a follower, or the only member."""
         node = (self.members.leader() + 1) % self.options.members
-        with self.step("a restart after a kill", kills=True) as figures:
-            figures["s"] = self.members.kill_and_restart(node)
+
+        def once() -> float:
+            seconds = self.members.kill_and_restart(node)
             time.sleep(RECONNECT_SECONDS)
+            return seconds
+
+        with self.step("a restart after a kill", kills=True) as figures:
+            figures["s"] = self.repeated(once)
 
     def roll(self) -> None:
         """Restarts the followers, and then the leader."""

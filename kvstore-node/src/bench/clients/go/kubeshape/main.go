@@ -116,6 +116,7 @@ func (m *model) take(ctx context.Context, r request, result figures) (err error)
 	case "count":
 		result["acknowledged"] = float64(m.traffic.acknowledged.Load())
 		result["errors"] = float64(m.errors() - m.traffic.errorsBefore)
+		result["small_writes"] = float64(m.traffic.countSmallWrites())
 	case "recover":
 		err = m.traffic.awaitRecovery()
 	case "end":

@@ -97,6 +97,12 @@ func (t *traffic) renew(i int, due time.Time) {
 	t.smallWrites = append(t.smallWrites, latency)
 }
 
+func (t *traffic) countSmallWrites() int {
+	t.Lock()
+	defer t.Unlock()
+	return len(t.smallWrites)
+}
+
 func (t *traffic) write(writes int64, request func(int, time.Time) error, i int, due time.Time) time.Duration {
 	t.Lock()
 	t.open[due] = true
