@@ -72,12 +72,7 @@ final class PackageTable {
             entry("tools.backup.encryption", Set.of("platform.input")),
             entry(
                     "tools.backup.location",
-                    Set.of(
-                            "tools.backup.archive",
-                            "tools.backup.s3",
-                            "tools.backup.encryption",
-                            "data.storage",
-                            "data.snapshot")),
+                    Set.of("tools.backup.archive", "tools.backup.s3", "tools.backup.encryption", "data.storage")),
             entry("tools.etcd", Set.of("platform.input", "platform.network", "platform.tls", "platform.host")),
             // a client of two stores: copies an etcd, compares, and cuts over
             entry(

@@ -46,7 +46,8 @@ class ArchiveSimulationTest {
         MemoryArchiveStore store = new MemoryArchiveStore();
         try {
             Duration retention = seed % 3 == 0 ? Duration.ofMinutes(20) : Duration.ofDays(1);
-            Archiver.Options options = new Archiver.Options(retention, Duration.ofMinutes(15), seed % 2 == 0);
+            Archiver.Options options =
+                    new Archiver.Options(retention, Duration.ofMinutes(15), seed % 2 == 0, seed % 3 != 0);
             boolean dropped = archive(run, cluster, store, options, new SplittableRandom(seed));
             if (!cluster.hasStamps()) {
                 return 0;

@@ -84,6 +84,11 @@ final class ArchiveRunCommand implements Callable<Integer> {
     private Duration syncInterval = SECOND;
 
     @Option(
+            names = "--no-compress",
+            description = "Do not compress new files with gzip. Release 0.5 reads only such an archive.")
+    private boolean uncompressed;
+
+    @Option(
             names = "--metrics-addr",
             paramLabel = "HOST:PORT",
             description = "Serve /metrics, /status, /healthz and /readyz at this address, over plain HTTP (default:"
@@ -105,7 +110,8 @@ final class ArchiveRunCommand implements Callable<Integer> {
         Archiver.Options options = new Archiver.Options(
                 checked("--retention", retention),
                 checked("--snapshot-interval", snapshotInterval),
-                location instanceof ArchiveLocation.InBucket);
+                location instanceof ArchiveLocation.InBucket,
+                !uncompressed);
         if (syncInterval.compareTo(SECOND) < 0 || syncInterval.compareTo(LONGEST_SYNC) > 0) {
             throw new CommandFailure(ExitCode.USAGE, "--sync-interval must be from 1s to 30s");
         }

@@ -20,12 +20,12 @@ import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.store.KeyRange;
 import dev.paxoskv.node.tools.backup.archive.LoadedSnapshot;
 import dev.paxoskv.node.tools.backup.archive.LocationException;
+import dev.paxoskv.node.tools.backup.archive.Unpacked;
 import dev.paxoskv.node.tools.backup.encryption.Age;
 import dev.paxoskv.node.tools.backup.encryption.Encryption;
 import dev.paxoskv.node.tools.backup.encryption.KeyMismatchException;
 import dev.paxoskv.node.tools.backup.encryption.KeyRing;
 import dev.paxoskv.node.tools.backup.location.SnapshotLocation;
-import dev.paxoskv.node.tools.backup.location.Unpacked;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -132,7 +132,8 @@ public final class SnapshotInput {
                 if (EtcdSnapshot.isOne(outer)) {
                     throw new SnapshotException("this is not a snapshot of PaxosKV, but data of etcd");
                 }
-                SnapshotHeader header = SnapshotFile.header(Age.decrypt(KeyRing.NONE, outer, SnapshotException::new));
+                SnapshotHeader header =
+                        SnapshotFile.header(Unpacked.of(Age.decrypt(KeyRing.NONE, outer, SnapshotException::new)));
                 return "a snapshot of cluster " + header.genesis().cluster() + " at revision " + header.revision();
             }
         } catch (KeyMismatchException encrypted) {

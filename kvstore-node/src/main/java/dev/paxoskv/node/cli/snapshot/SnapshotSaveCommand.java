@@ -14,11 +14,11 @@ import dev.paxoskv.node.platform.input.Causes;
 import dev.paxoskv.node.tools.backup.SnapshotDownload;
 import dev.paxoskv.node.tools.backup.archive.LocationException;
 import dev.paxoskv.node.tools.backup.archive.SnapshotOutput;
+import dev.paxoskv.node.tools.backup.archive.Unpacked;
 import dev.paxoskv.node.tools.backup.encryption.Age;
 import dev.paxoskv.node.tools.backup.encryption.Encryption;
 import dev.paxoskv.node.tools.backup.encryption.KeyMismatchException;
 import dev.paxoskv.node.tools.backup.location.SnapshotLocation;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
@@ -54,12 +54,10 @@ import picocli.CommandLine.Parameters;
                 Examples:
                   paxoskv snapshot save backup.snapshot --verify
                   paxoskv snapshot save s3://backups/monday --verify
-                  paxoskv snapshot save - | gzip > backup.snapshot.gz
+                  paxoskv snapshot save - | ssh vault 'cat > backup.snapshot'
                 """)
 @SuppressWarnings("unused") // picocli reads the fields of the options
 public final class SnapshotSaveCommand extends ClientCommand {
-    private static final int BUFFER_BYTES = 1 << 20;
-
     @Parameters(paramLabel = "FILE", description = "The file, s3://BUCKET/KEY, or - for standard output.")
     private OutputFile.@Nullable OrObject file;
 
@@ -71,6 +69,9 @@ public final class SnapshotSaveCommand extends ClientCommand {
 
     @Option(names = "--verify", description = "Read the written snapshot again and verify it.")
     private boolean verify;
+
+    @Option(names = "--no-compress", description = "Do not compress the snapshot with gzip.")
+    private boolean uncompressed;
 
     @Option(
             names = "--rescue",
@@ -118,7 +119,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
     }
 
     private SnapshotFile.Verified save(SnapshotLocation target) throws IOException {
-        try (SnapshotOutput out = target.write(parents, encryption.keysToWrite())) {
+        try (SnapshotOutput out = target.write(parents, !uncompressed, encryption.keysToWrite())) {
             Supplier<SnapshotSink> progress = () -> new SnapshotProgress(console, SnapshotSink.NONE);
             SnapshotFile.Verified saved =
                     new SnapshotDownload(endpoints, out, console.err()::println, progress, rescue).run();
@@ -133,8 +134,7 @@ public final class SnapshotSaveCommand extends ClientCommand {
             throws IOException {
         try {
             InputStream plain = Age.decrypt(encryption.keys(), written, SnapshotException::new);
-            SnapshotFile.Verified read =
-                    SnapshotFile.read(new BufferedInputStream(plain, BUFFER_BYTES), SnapshotSink.NONE);
+            SnapshotFile.Verified read = SnapshotFile.read(Unpacked.of(plain), SnapshotSink.NONE);
             if (read.sha256().equals(saved.sha256())) {
                 return;
             }

@@ -11,6 +11,7 @@ import dev.paxoskv.node.data.snapshot.etcd.EtcdSnapshots;
 import dev.paxoskv.node.main.CommandLineProcess;
 import dev.paxoskv.node.main.CommandLineRun;
 import dev.paxoskv.node.main.FakeNode;
+import dev.paxoskv.node.tools.backup.archive.Gzip;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -101,7 +102,7 @@ class FileArgumentsTest {
 
     private void assertIsOutputOf(String writer, byte[] data) throws IOException {
         switch (writer) {
-            case "snapshot save" -> assertThat(data).isEqualTo(SNAPSHOT);
+            case "snapshot save" -> assertThat(Gzip.unpack(data)).isEqualTo(SNAPSHOT);
             case "export" -> assertThat(new String(data, UTF_8)).isEqualTo(EXPORT);
             case "snapshot keygen" -> assertThat(new String(data, UTF_8)).matches("# key .*\nAGE-SECRET-KEY-1\\w+\n");
             default ->
@@ -201,11 +202,22 @@ class FileArgumentsTest {
     }
 
     @Test
+    void aCompressingPipeStartsAgainWhileItHasPassedNothingOn() {
+        node.answering(200, BINARY, Arrays.copyOf(SNAPSHOT, SNAPSHOT.length / 2));
+        try (FakeNode other = new FakeNode().answering(200, BINARY, SNAPSHOT)) {
+            CommandLineRun run =
+                    CommandLineRun.of("snapshot", "save", "-", "--endpoints", node.url() + "," + other.url());
+
+            assertThat(Gzip.unpack(run.output())).as(run.errors()).isEqualTo(SNAPSHOT);
+        }
+    }
+
+    @Test
     void aPipeNeverGetsASecondTransfer() {
         byte[] half = Arrays.copyOf(SNAPSHOT, SNAPSHOT.length / 2);
         node.answering(200, BINARY, half);
         try (FakeNode other = new FakeNode().answering(200, BINARY, SNAPSHOT)) {
-            String[] save = {"snapshot", "save", "-", "--endpoints", node.url() + "," + other.url()};
+            String[] save = {"snapshot", "save", "-", "--no-compress", "--endpoints", node.url() + "," + other.url()};
 
             CommandLineRun broken = CommandLineRun.of(save);
             assertThat(broken.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
@@ -257,7 +269,7 @@ class FileArgumentsTest {
     @Test
     void aResultFileCanBeStandardOutputAndAFileCanBeNamedLikeIt() {
         assertThat(succeeds("snapshot save ~/- --result-file -").text()).contains("\"sha256\"");
-        assertThat(directory.resolve("-")).hasBinaryContent(SNAPSHOT);
+        assertThat(Gzip.unpack(directory.resolve("-"))).isEqualTo(SNAPSHOT);
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.paxoskv.node.statemachine.ReadView;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
+import dev.paxoskv.node.tools.backup.archive.Gzip;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ class SnapshotCommandsTest {
         node.answering(200, BINARY, snapshot);
         CommandLineRun run = save("backup");
         assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
-        assertThat(directory.resolve("backup")).hasBinaryContent(snapshot);
+        assertThat(Gzip.unpack(directory.resolve("backup"))).isEqualTo(snapshot);
         assertThat(run.text()).contains(CLUSTER).contains("2001");
         assertThat(run.errors()).as("progress without a terminal").isEmpty();
         assertThat(names()).containsExactly("backup");
@@ -103,7 +104,7 @@ class SnapshotCommandsTest {
         assertThat(node.requests()).isEmpty();
         node.answering(200, BINARY, snapshot);
         assertThat(save("backup", "--force").exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(directory.resolve("backup")).hasBinaryContent(snapshot);
+        assertThat(Gzip.unpack(directory.resolve("backup"))).isEqualTo(snapshot);
     }
 
     @Test
@@ -133,7 +134,7 @@ class SnapshotCommandsTest {
                     "--endpoints",
                     "http://localhost:1," + node.url() + "," + other.url());
             assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
-            assertThat(directory.resolve("backup")).hasBinaryContent(snapshot);
+            assertThat(Gzip.unpack(directory.resolve("backup"))).isEqualTo(snapshot);
         }
     }
 
@@ -141,7 +142,7 @@ class SnapshotCommandsTest {
     void saveTriesAgainAfterABrokenConnection() {
         node.answering(0, BINARY, "").answering(200, BINARY, snapshot);
         assertThat(save("backup").errors()).contains("starting attempt 2");
-        assertThat(directory.resolve("backup")).hasBinaryContent(snapshot);
+        assertThat(Gzip.unpack(directory.resolve("backup"))).isEqualTo(snapshot);
     }
 
     @Test
@@ -150,7 +151,7 @@ class SnapshotCommandsTest {
         Path result = directory.resolve("result");
         CommandLineRun run = save("daily/deep/backup", "--parents", "--verify", "--result-file", result.toString());
         assertThat(run.exitCode()).as(run.errors()).isEqualTo(ExitCode.OK);
-        assertThat(directory.resolve("daily/deep/backup")).hasBinaryContent(snapshot);
+        assertThat(Gzip.unpack(directory.resolve("daily/deep/backup"))).isEqualTo(snapshot);
         JsonNode told = new ObjectMapper().readTree(Files.readString(result));
         assertThat(told.path("revision").asText()).isEqualTo(Integer.toString(KEYS + 1));
         assertThat(told.path("sha256").asText()).hasSize(64);

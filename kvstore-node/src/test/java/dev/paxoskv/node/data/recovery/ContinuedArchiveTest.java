@@ -51,7 +51,7 @@ class ContinuedArchiveTest {
                     .revision();
             Source source = new Source(node.log());
             Archiver archiver = new Archiver(
-                    store, source, new Archiver.Options(FOREVER, FOREVER, inBucket), Clock.systemUTC(), source);
+                    store, source, new Archiver.Options(FOREVER, FOREVER, inBucket, true), Clock.systemUTC(), source);
             boolean _ = archiver.copyLog();
             archiver.maintain();
 

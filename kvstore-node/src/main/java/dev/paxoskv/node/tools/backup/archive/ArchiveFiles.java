@@ -6,16 +6,22 @@ import dev.paxoskv.node.data.snapshot.SnapshotFile;
 import dev.paxoskv.node.data.snapshot.SnapshotHeader;
 import dev.paxoskv.node.data.snapshot.SnapshotSink;
 import dev.paxoskv.node.paxos.model.ClusterId;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** The files of one cluster in a store. Whatever is read is checked. Thread-safe. */
-record ArchiveFiles(ArchiveStore store, ClusterId cluster) {
-    private static final int BUFFER_BYTES = 1 << 20;
+/**
+ * The files of one cluster in a store. Whatever is read is checked, and may be compressed or not. Thread-safe.
+ *
+ * @param compresses whether the snapshots and segments that it writes are compressed
+ */
+record ArchiveFiles(ArchiveStore store, ClusterId cluster, boolean compresses) {
+    ArchiveFiles(ArchiveStore store, ClusterId cluster) {
+        this(store, cluster, true);
+    }
 
     String path(String name) {
         return cluster + "/" + name;
@@ -34,10 +40,23 @@ record ArchiveFiles(ArchiveStore store, ClusterId cluster) {
     }
 
     Part.Segment put(LogSegment segment) throws IOException {
-        byte[] content = segment.encode();
+        byte[] content = compresses ? GzipOutput.ifShorter(segment.encode()) : segment.encode();
         Part.Segment part = segment.part(content.length);
         store.put(path(part.name()), content);
         return part;
+    }
+
+    /** Stores a snapshot. If the content throws, nothing changes. */
+    void write(Part.Snapshot part, ArchiveStore.Content content) throws IOException {
+        store.write(
+                path(part.name()),
+                !compresses
+                        ? content
+                        : out -> {
+                            OutputStream plain = new GzipOutput(out);
+                            content.writeTo(plain);
+                            plain.close();
+                        });
     }
 
     /** Creates a file that says everything with its name. */
@@ -52,8 +71,8 @@ record ArchiveFiles(ArchiveStore store, ClusterId cluster) {
     LogSegment read(Part.Segment part) throws IOException {
         LogSegment segment;
         try (InputStream in = store.read(path(part.name()))) {
-            segment = LogSegment.decode(in.readNBytes(LogSegment.MOST_BYTES));
-        } catch (IllegalArgumentException invalid) {
+            segment = LogSegment.decode(Unpacked.content(in.readNBytes(LogSegment.MOST_BYTES), LogSegment.MOST_BYTES));
+        } catch (IllegalArgumentException | SnapshotException invalid) {
             throw unusable(part, String.valueOf(invalid.getMessage()));
         }
         requireOwn(part, segment.cluster(), segment.part(part.bytes()).equals(part));
@@ -62,7 +81,8 @@ record ArchiveFiles(ArchiveStore store, ClusterId cluster) {
 
     /** Reads a snapshot to its end. */
     void read(Part.Snapshot part, SnapshotSink sink) throws IOException {
-        try (InputStream in = new BufferedInputStream(store.read(path(part.name())), BUFFER_BYTES)) {
+        try (InputStream stored = store.read(path(part.name()));
+                InputStream in = Unpacked.of(stored)) {
             SnapshotHeader header = peek(in);
             requireOwn(
                     part,

@@ -22,8 +22,8 @@ public final class Archiver {
     private static final long ROUND_MILLIS = 60_000;
     private static final long CLEANUP_MILLIS = 3_600_000;
 
-    /** More log than this and than a snapshot is worth another snapshot, which limits the time of a restore. */
-    private static final long LOG_BYTES_PER_SNAPSHOT = 1L << 30;
+    /** More stored log than this and than a snapshot is worth another one, which limits the time of a restore. */
+    private static final long LOG_BYTES_PER_SNAPSHOT = 128L << 20;
 
     private final ArchiveStore store;
     private final ArchiveSource source;
@@ -52,11 +52,12 @@ public final class Archiver {
      * @param retention how long points stay restorable
      * @param snapshotInterval the time between two snapshots of a cluster that has writes
      * @param inBucket whether the store limits how often a file may be replaced
+     * @param compresses whether new snapshots and segments are compressed
      */
-    public record Options(Duration retention, Duration snapshotInterval, boolean inBucket) {
+    public record Options(Duration retention, Duration snapshotInterval, boolean inBucket, boolean compresses) {
         /** The settings for a directory. */
         public Options(Duration retention, Duration snapshotInterval) {
-            this(retention, snapshotInterval, false);
+            this(retention, snapshotInterval, false, true);
         }
     }
 
@@ -137,7 +138,7 @@ public final class Archiver {
     private LogCopier start() throws IOException {
         ArchiveFiles own = files;
         if (own == null) {
-            own = new ArchiveFiles(store, new ClusterId(source.status().cluster()));
+            own = new ArchiveFiles(store, new ClusterId(source.status().cluster()), options.compresses());
             files = own;
             events.info("archiving cluster " + own.cluster() + " to " + store);
         }

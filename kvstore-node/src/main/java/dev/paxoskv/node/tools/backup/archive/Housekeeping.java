@@ -37,6 +37,10 @@ final class Housekeeping {
     private final Retention retention;
     private final Consumer<String> failures;
     private final Map<Part, String> damaged = new HashMap<>();
+
+    /** The uncompressed sizes of the segments that a merge has read or written, by name. A listing has only the stored ones. */
+    private final Map<String, Long> plainBytes = new HashMap<>();
+
     private Part.@Nullable Snapshot checked;
 
     Housekeeping(ArchiveFiles files, Retention retention, Consumer<String> failures) {
@@ -50,6 +54,9 @@ final class Housekeeping {
         damaged.keySet()
                 .retainAll(Stream.concat(catalog.snapshots().stream(), catalog.segments().stream())
                         .collect(Collectors.toSet()));
+        plainBytes
+                .keySet()
+                .retainAll(catalog.segments().stream().map(Part::name).collect(Collectors.toSet()));
         long limit = retention.limit(now);
         long oldest = catalog.snapshots().isEmpty() ? 0 : expire(catalog, limit);
         checkNewestSnapshot(catalog);
@@ -193,8 +200,8 @@ final class Housekeeping {
         List<Part.Segment> group = new ArrayList<>();
         long bytes = 0;
         for (Part.Segment part : chain) {
-            boolean small = part.bytes() < SMALL_BYTES && !damaged.containsKey(part);
-            boolean fits = bytes + part.bytes() <= MERGED_BYTES && group.size() < MOST_TO_MERGE;
+            boolean small = bytesOf(part) < SMALL_BYTES && !damaged.containsKey(part);
+            boolean fits = bytes + bytesOf(part) <= MERGED_BYTES && group.size() < MOST_TO_MERGE;
             if (!group.isEmpty() && !(small && fits && follows(part, group.getLast(), bases))) {
                 mergeGroup(group);
                 group.clear();
@@ -202,10 +209,14 @@ final class Housekeeping {
             }
             if (small) {
                 group.add(part);
-                bytes += part.bytes();
+                bytes += bytesOf(part);
             }
         }
         mergeGroup(group);
+    }
+
+    private long bytesOf(Part.Segment part) {
+        return plainBytes.getOrDefault(part.name(), part.bytes());
     }
 
     private static boolean follows(Part.Segment part, Part.Segment before, NavigableSet<Long> bases) {
@@ -216,18 +227,24 @@ final class Housekeeping {
     /** A segment is only rewritten with at least as much newer log, so each entry is uploaded a few times at most. */
     private void mergeGroup(List<Part.Segment> candidates) throws IOException {
         List<Part.Segment> group = new ArrayList<>(candidates);
-        long bytes = group.stream().mapToLong(Part.Segment::bytes).sum();
-        while (!group.isEmpty() && 2 * group.getFirst().bytes() > bytes) {
-            bytes -= group.removeFirst().bytes();
+        long bytes = group.stream().mapToLong(this::bytesOf).sum();
+        while (!group.isEmpty() && 2 * bytesOf(group.getFirst()) > bytes) {
+            bytes -= bytesOf(group.removeFirst());
         }
         if (group.size() < FEWEST_TO_MERGE) {
             return;
         }
         List<LogSegment> segments = new ArrayList<>();
+        long joined = 0;
         for (Part.Segment part : group) {
             Optional<LogSegment> next = read(part);
             if (next.isEmpty()) {
                 return;
+            }
+            plainBytes.put(part.name(), (long) next.get().size());
+            joined += bytesOf(part);
+            if (joined > MERGED_BYTES) {
+                return; // the next round forms its groups with these sizes
             }
             if (!segments.isEmpty() && !next.get().continues(segments.getLast())) {
                 found(part, files.unusable(part, "it does not continue the segment before it: the log entries differ"));
@@ -238,6 +255,6 @@ final class Housekeeping {
         LogSegment merged = LogSegment.join(segments);
         assert merged.last() == group.getLast().last() && merged.continues(segments.getLast())
                 : "a merge keeps each entry at its slot";
-        var _ = files.put(merged);
+        plainBytes.put(files.put(merged).name(), (long) merged.size());
     }
 }

@@ -84,14 +84,19 @@ record LogSegment(
         return new Part.Segment(first, last(), Math.max(0, millis), bytes);
     }
 
-    byte[] encode() {
-        byte[] link = HexFormat.of().parseHex(previous);
-        int size = MAGIC.length + 2 + 2 * Long.BYTES + link.length + 2 * Integer.BYTES + HASH_BYTES;
+    /** The size of the binary form. */
+    int size() {
+        int size = MAGIC.length + 2 + 2 * Long.BYTES + previous.length() / 2 + 2 * Integer.BYTES + HASH_BYTES;
         size += chainHashes.size() * 2 * Long.BYTES;
         for (Entry entry : entries) {
             size += Integer.BYTES + entry.size();
         }
-        ByteBuffer out = ByteBuffer.allocate(size).put(MAGIC).put(FORMAT);
+        return size;
+    }
+
+    byte[] encode() {
+        byte[] link = HexFormat.of().parseHex(previous);
+        ByteBuffer out = ByteBuffer.allocate(size()).put(MAGIC).put(FORMAT);
         out.putLong(cluster.value()).putLong(first).put((byte) link.length).put(link);
         out.putInt(entries.size());
         entries.forEach(entry -> out.putInt(entry.size()).put(entry.encoded()));

@@ -23,7 +23,7 @@ record SnapshotCopier(ArchiveFiles files, ArchiveSource source, Clock clock) {
             // With the later of two clocks, a window does not begin too early if one of them is wrong.
             long millis = Math.max(header.takenMillis(), clock.millis());
             Part.Snapshot part = new Part.Snapshot(header.slot(), header.revision(), millis, 0);
-            files.store().write(files.path(part.name()), out -> {
+            files.write(part, out -> {
                 var _ = SnapshotFile.read(new TeeInputStream(in, out), SnapshotSink.NONE);
             });
             return part;

@@ -1,7 +1,9 @@
 package dev.paxoskv.node.tools.backup.location;
 
+import dev.paxoskv.node.tools.backup.archive.GzipOutput;
 import dev.paxoskv.node.tools.backup.archive.LocationException;
 import dev.paxoskv.node.tools.backup.archive.SnapshotOutput;
+import dev.paxoskv.node.tools.backup.encryption.Age;
 import dev.paxoskv.node.tools.backup.encryption.KeyRing;
 import dev.paxoskv.node.tools.backup.s3.BucketObject;
 import java.io.IOException;
@@ -50,9 +52,11 @@ public sealed interface SnapshotLocation permits LocalFile, StandardStreams, Buc
      */
     SnapshotOutput write(boolean parents) throws IOException;
 
-    /** The same, encrypted if there are keys. */
-    default SnapshotOutput write(boolean parents, KeyRing keys) throws IOException {
-        return keys.isEmpty() ? write(parents) : new EncryptedOutput(write(parents), keys);
+    /** The same, first compressed, and then encrypted if there are keys. */
+    default SnapshotOutput write(boolean parents, boolean compresses, KeyRing keys) throws IOException {
+        SnapshotOutput stored = write(parents);
+        SnapshotOutput encrypted = keys.isEmpty() ? stored : new EncodedOutput(stored, out -> Age.encrypt(keys, out));
+        return compresses ? new EncodedOutput(encrypted, GzipOutput::new) : encrypted;
     }
 
     /** Writes a little data. A file changes in place, because it may be a mount point, like a pod's termination message. */

@@ -266,7 +266,7 @@ class ArchiveTest {
     void findsEveryChangedByteAndEveryTruncationOfASegment() throws IOException {
         writeValues(1);
         Part.Segment part = Catalog.of(files).segments().getFirst();
-        byte[] intact = Objects.requireNonNull(store.files().get(segment(0)));
+        byte[] intact = files.read(part).encode();
         for (int i = 0; i < intact.length; i++) {
             byte[] changed = intact.clone();
             changed[i] ^= 1;

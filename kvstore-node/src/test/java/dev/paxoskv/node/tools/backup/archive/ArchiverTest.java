@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchiverTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final Archiver.Options BUCKET = new Archiver.Options(Duration.ofDays(1), HOUR, true);
+    private static final Archiver.Options BUCKET = new Archiver.Options(Duration.ofDays(1), HOUR, true, true);
 
     @TempDir
     private Path work;

@@ -11,6 +11,7 @@ import dev.paxoskv.node.main.CommandLineRun;
 import dev.paxoskv.node.main.FakeNode;
 import dev.paxoskv.node.tools.backup.archive.ArchivedCluster;
 import dev.paxoskv.node.tools.backup.archive.Archiving;
+import dev.paxoskv.node.tools.backup.archive.Gzip;
 import dev.paxoskv.node.tools.backup.archive.LocationException;
 import dev.paxoskv.node.tools.backup.location.ArchiveLocation;
 import java.io.IOException;
@@ -75,7 +76,7 @@ class EncryptedCommandsTest {
             assertThat(directory.resolve("out")).doesNotExist();
             succeeds(save + KEY);
         }
-        assertThat(AgeTest.decrypt(keys("right"), Files.readAllBytes(directory.resolve("out/backup"))))
+        assertThat(Gzip.unpack(AgeTest.decrypt(keys("right"), Files.readAllBytes(directory.resolve("out/backup")))))
                 .isEqualTo(plain);
         String id = keys("right").lastId();
         succeeds("snapshot keygen @right --rotate");
@@ -137,7 +138,7 @@ class EncryptedCommandsTest {
     @Test
     void anArchiveNeedsItsKeyExceptForItsStatus() throws IOException {
         archive(keys("right"));
-        assertThat(files("archive").values()).isNotEmpty().noneMatch(content -> content.contains(SECRET));
+        assertThat(files("archive").values()).isNotEmpty().noneMatch(EncryptedCommandsTest::showsSecret);
         succeeds("archive status @archive");
         assertThat(run("archive status @archive").text())
                 .contains("encrypted with key " + keys("right").lastId());
@@ -176,10 +177,15 @@ class EncryptedCommandsTest {
         assertRefuses(keys("wrong"), "encrypted with key " + keys("right").lastId());
     }
 
+    private static boolean showsSecret(String file) {
+        boolean isGzip = file.startsWith("\u001f\u008b");
+        return (isGzip ? new String(Gzip.unpack(file.getBytes(ISO_8859_1)), ISO_8859_1) : file).contains(SECRET);
+    }
+
     @Test
     void aPlainArchiveIsNotContinuedWithAKey() throws IOException {
         archive(KeyRing.NONE);
-        assertThat(files("archive").values()).anyMatch(content -> content.contains(SECRET));
+        assertThat(files("archive").values()).anyMatch(EncryptedCommandsTest::showsSecret);
         assertThat(run("archive status @archive" + KEY).text()).contains("not encrypted");
         assertRefuses(keys("right"), "another location");
         fails("archive verify @archive" + KEY, "read it without --encryption-key-file");

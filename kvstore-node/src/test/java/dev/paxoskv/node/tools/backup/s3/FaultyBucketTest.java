@@ -30,7 +30,7 @@ import software.amazon.awssdk.regions.Region;
 @Tag("full")
 class FaultyBucketTest {
     private static final Archiver.Options OPTIONS =
-            new Archiver.Options(Duration.ofDays(1), Duration.ofMinutes(2), true);
+            new Archiver.Options(Duration.ofDays(1), Duration.ofMinutes(2), true, true);
     private static final int WRITES = 30;
 
     @TempDir

@@ -1,33 +1,35 @@
 package dev.paxoskv.node.tools.backup.location;
 
 import dev.paxoskv.node.tools.backup.archive.SnapshotOutput;
-import dev.paxoskv.node.tools.backup.encryption.Age;
-import dev.paxoskv.node.tools.backup.encryption.KeyRing;
 import java.io.IOException;
 import java.io.OutputStream;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts a snapshot before it reaches a disk or a bucket. A check gets the bytes as they are stored. */
-final class EncryptedOutput extends SnapshotOutput {
+/** Compresses or encrypts a snapshot before it reaches a disk or a bucket. A check gets the bytes as they are stored. */
+final class EncodedOutput extends SnapshotOutput {
     private final SnapshotOutput stored;
-    private final KeyRing keys;
+    private final IOFunction<OutputStream, OutputStream> encoder;
     private @Nullable OutputStream plain;
+    private long length;
 
-    EncryptedOutput(SnapshotOutput stored, KeyRing keys) {
+    /** @param encoder returns a stream whose closing completes the data, and leaves its target open */
+    EncodedOutput(SnapshotOutput stored, IOFunction<OutputStream, OutputStream> encoder) {
         this.stored = stored;
-        this.keys = keys;
+        this.encoder = encoder;
     }
 
     private OutputStream plain() throws IOException {
         if (plain == null) {
-            plain = Age.encrypt(keys, stored);
+            plain = encoder.apply(stored);
         }
         return plain;
     }
 
     @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-        plain().write(bytes, offset, length);
+    public void write(byte[] bytes, int offset, int count) throws IOException {
+        plain().write(bytes, offset, count);
+        length += count;
     }
 
     @Override
@@ -35,16 +37,17 @@ final class EncryptedOutput extends SnapshotOutput {
         return stored.canRestart();
     }
 
-    /** The new attempt gets a new file key. */
+    /** The new attempt gets a new encoder, and so a new file key. */
     @Override
     public void restart() throws IOException {
         plain = null;
+        length = 0;
         stored.restart();
     }
 
     @Override
-    public long length() throws IOException {
-        return stored.length();
+    public long length() {
+        return length;
     }
 
     @Override

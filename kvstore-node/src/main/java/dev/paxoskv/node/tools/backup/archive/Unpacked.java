@@ -1,11 +1,11 @@
-package dev.paxoskv.node.tools.backup.location;
+package dev.paxoskv.node.tools.backup.archive;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.paxoskv.node.data.snapshot.SnapshotException;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HexFormat;
@@ -14,6 +14,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /** The content of a compressed file, which is recognized by its first bytes. Damage is a {@link SnapshotException}. */
 public final class Unpacked extends InputStream {
@@ -40,7 +41,7 @@ public final class Unpacked extends InputStream {
         byte[] start = peek(in);
         try {
             if (begins(start, GZIP)) {
-                return buffered(new Unpacked(new GZIPInputStream(new NeverDrained(in), BUFFER_BYTES)));
+                return buffered(gunzip(in, BUFFER_BYTES));
             }
             if (begins(start, ZIP)) {
                 ZipInputStream zip = new ZipInputStream(in, ISO_8859_1);
@@ -54,6 +55,24 @@ public final class Unpacked extends InputStream {
         }
         rejectOtherFormats(start);
         return in;
+    }
+
+    /** Returns at most so many bytes of the content of a small file, which is gzip or not compressed. */
+    static byte[] content(byte[] file, int mostBytes) throws IOException {
+        if (!begins(file, GZIP)) {
+            return file;
+        }
+        try (InputStream in = gunzip(new ByteArrayInputStream(file), Math.min(file.length, BUFFER_BYTES))) {
+            return in.readNBytes(mostBytes);
+        }
+    }
+
+    private static InputStream gunzip(InputStream in, int bufferBytes) throws IOException {
+        try {
+            return new Unpacked(new GZIPInputStream(new NeverDrained(in), bufferBytes));
+        } catch (ZipException | EOFException e) {
+            throw damaged(e);
+        }
     }
 
     /** Whether this is a zip archive. The bytes stay unread. */
@@ -73,7 +92,9 @@ public final class Unpacked extends InputStream {
     }
 
     private static boolean begins(byte[] start, String hex) {
-        return HexFormat.of().formatHex(start).startsWith(hex);
+        return HexFormat.of()
+                .formatHex(start, 0, Math.min(start.length, hex.length() / 2))
+                .equals(hex);
     }
 
     private static void rejectOtherFormats(byte[] start) {
@@ -143,7 +164,7 @@ public final class Unpacked extends InputStream {
     }
 
     /** Some releases of Java look for a further member of a gzip file only if bytes are available without waiting. */
-    private static final class NeverDrained extends FilterInputStream {
+    private static final class NeverDrained extends ProxyInputStream {
         NeverDrained(InputStream in) {
             super(in);
         }
@@ -151,6 +172,12 @@ public final class Unpacked extends InputStream {
         @Override
         public int available() {
             return 1;
+        }
+
+        /** A broken connection must not look like a truncated file. */
+        @Override
+        protected void handleIOException(IOException failure) throws IOException {
+            throw failure instanceof EOFException ? new IOException(failure.getMessage(), failure) : failure;
         }
     }
 }
