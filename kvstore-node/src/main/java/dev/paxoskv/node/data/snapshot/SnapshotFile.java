@@ -6,19 +6,30 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
 
 /** Reads the format that {@link SnapshotStream} writes. */
 public final class SnapshotFile {
+    /** Most frames are a little larger than {@link Frame#FULL_BYTES}, and should fit the same array. */
+    private static final int SPARE_BYTES = 128 << 10;
+
+    private static final int LEAST_HANDED_OVER = 64 << 10;
+
     private final InputStream in;
     private final MessageDigest digest = Sha256.begin();
     private long bytes;
+
+    /** Take the frames in turn: one is hashed by another thread while the next is read. */
+    private final byte[][] arrays = {new byte[0], new byte[0]};
+
+    private CompletableFuture<Void> hashed = CompletableFuture.completedFuture(null);
 
     private SnapshotFile(InputStream in) {
         this.in = in;
     }
 
     /**
-     * Reads a snapshot to its end and verifies everything, including the SHA-256 at the end. Needs memory for one frame, in
+     * Reads a snapshot to its end and verifies everything, including the SHA-256 at the end. Needs memory for two frames, in
      * addition to the sink's.
      *
      * @param in the snapshot from its first byte; nothing may follow it
@@ -54,13 +65,32 @@ public final class SnapshotFile {
         return new Verified(reader.header(), bytes, HexFormat.of().formatHex(sha256));
     }
 
-    private byte[] nextFrame(long index) throws IOException {
+    private ByteBuffer nextFrame(long index) throws IOException {
         byte[] envelope = exactly(FrameCodec.ENVELOPE_BYTES);
         if (index == 0) {
             requireSnapshot(envelope);
         }
         int length = FrameCodec.contentLength(ByteBuffer.wrap(envelope), index);
-        return fill(Arrays.copyOf(envelope, envelope.length + length), envelope.length);
+        int size = envelope.length + length;
+        int turn = (int) (index % arrays.length);
+        if (arrays[turn].length < size) {
+            arrays[turn] = new byte[size + Math.min(size, SPARE_BYTES)];
+        }
+        byte[] frame = arrays[turn];
+        System.arraycopy(envelope, 0, frame, 0, envelope.length);
+        fill(frame, envelope.length, length);
+        hash(frame, size);
+        return ByteBuffer.wrap(frame, 0, size);
+    }
+
+    /** The hash takes a third of a restore. The array must not change until the next call has returned. */
+    private void hash(byte[] array, int length) {
+        hashed.join();
+        if (length < LEAST_HANDED_OVER) {
+            digest.update(array, 0, length);
+        } else {
+            hashed = CompletableFuture.runAsync(() -> digest.update(array, 0, length));
+        }
     }
 
     /** Checks the file type before it uses the length, which is an arbitrary number in other files. */
@@ -71,7 +101,10 @@ public final class SnapshotFile {
     }
 
     private byte[] checkTail() throws IOException {
-        for (byte zero : exactly(SnapshotStream.padding(bytes))) {
+        byte[] padding = exactly(SnapshotStream.padding(bytes));
+        hashed.join();
+        digest.update(padding);
+        for (byte zero : padding) {
             if (zero != 0) {
                 throw new SnapshotException("the snapshot is damaged: there is data after its end. Take another copy");
             }
@@ -94,18 +127,16 @@ public final class SnapshotFile {
     }
 
     private byte[] exactly(int length) throws IOException {
-        return fill(new byte[length], 0);
+        byte[] array = new byte[length];
+        fill(array, 0, length);
+        return array;
     }
 
-    /** Reads the rest of an array, and returns that array. */
-    private byte[] fill(byte[] array, int from) throws IOException {
-        int length = array.length - from;
+    private void fill(byte[] array, int from, int length) throws IOException {
         if (in.readNBytes(array, from, length) < length) {
             throw cutShort();
         }
-        digest.update(array, from, length);
         bytes += length;
-        return array;
     }
 
     private SnapshotException cutShort() {
