@@ -23,6 +23,15 @@ public record Console(InputStream in, PrintStream out, PrintStream err) {
                 new TerminalStream(new PrintStream(System.err, true, UTF_8)));
     }
 
+    /** Runs an action that prints many lines, and does not wait. A failure of the output may show only afterwards. */
+    public void inBatch(Runnable action) {
+        if (out instanceof StandardOutput standard) {
+            standard.inBatch(action);
+        } else {
+            action.run();
+        }
+    }
+
     /** Returns whether a write has failed because the output is a pipe that its reader has closed. */
     public boolean isPipeClosed() {
         return out instanceof StandardOutput standard && standard.hasLostReader();

@@ -2,6 +2,7 @@ package dev.paxoskv.node.cli.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -19,8 +20,31 @@ final class StandardOutput extends PrintStream {
     private static final int PIPE = 0x1000;
     private static final int SOCKET = 0xc000;
 
+    private final Batch batch;
+
     StandardOutput() {
-        super(System.out, false, UTF_8);
+        this(new Batch(System.out));
+    }
+
+    private StandardOutput(Batch batch) {
+        super(batch, false, UTF_8);
+        this.batch = batch;
+    }
+
+    /** Passes on what an action prints in a few large writes. A write for each line would take most of the time. */
+    void inBatch(Runnable action) {
+        batch.isOpen = true;
+        try {
+            action.run();
+        } finally {
+            batch.isOpen = false;
+            flush();
+        }
+    }
+
+    @Override
+    public boolean checkError() {
+        return super.checkError() || batch.target.checkError();
     }
 
     /** Returns whether a write has failed because the reader has closed the pipe, as {@code head} does. */
@@ -45,6 +69,38 @@ final class StandardOutput extends PrintStream {
             return false;
         } catch (IOException _) {
             return true;
+        }
+    }
+
+    /** Buffers only while it is open. */
+    private static final class Batch extends BufferedOutputStream {
+        private static final int BYTES = 64 << 10;
+
+        private final PrintStream target;
+        private volatile boolean isOpen;
+
+        Batch(PrintStream target) {
+            super(target, BYTES);
+            this.target = target;
+        }
+
+        @Override
+        public synchronized void write(int single) throws IOException {
+            super.write(single);
+            flush();
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
+            super.write(bytes, offset, length);
+            flush();
+        }
+
+        @Override
+        public synchronized void flush() throws IOException {
+            if (!isOpen) {
+                super.flush();
+            }
         }
     }
 }

@@ -94,7 +94,7 @@ public final class DelCommand extends ClientCommand {
 
     private int listPrefix() {
         try (RestClient client = endpoints.connect()) {
-            KeyPages.read(client, KeyCalls.LIST, key, true, Long.MAX_VALUE, item -> {
+            KeyPages.read(console, client, KeyCalls.LIST, key, true, Long.MAX_VALUE, item -> {
                 listed++;
                 return new KeyPages.Row(item.value().key(), "", item.json()).print(console, output);
             });

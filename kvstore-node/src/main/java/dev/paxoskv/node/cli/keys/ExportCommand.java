@@ -190,7 +190,7 @@ public final class ExportCommand extends ClientCommand {
             long count = client.send(KeyCalls.count(KeyCalls.below(first, below, null)), KeyCount.class)
                     .count();
             try (ProgressBar bar = new ProgressBar(console, "keys", count)) {
-                KeyPages.read(client, first, below, false, Long.MAX_VALUE, item -> {
+                KeyPages.read(console, client, first, below, false, Long.MAX_VALUE, item -> {
                     bar.show(seen.incrementAndGet());
                     return receiver.test(item.value());
                 });

@@ -61,7 +61,13 @@ public final class GetCommand extends ClientCommand {
         try (RestClient client = endpoints.connect()) {
             if (prefix) {
                 KeyPages.read(
-                        client, read.call(KeyCalls.LIST, client, console), key, false, Long.MAX_VALUE, this::print);
+                        console,
+                        client,
+                        read.call(KeyCalls.LIST, client, console),
+                        key,
+                        false,
+                        Long.MAX_VALUE,
+                        this::print);
                 return ExitCode.OK;
             }
             Answer answer = client.send(read.call(KeyArgument.calls(key).get(), client, console));

@@ -14,8 +14,13 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.Output;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lists keys page by page at one revision, so that memory use does not grow with the store. */
@@ -32,29 +37,50 @@ final class KeyPages {
      * @param item receives a key, and returns whether to continue
      */
     static void read(
+            Console console,
             RestClient client,
             Call query,
             @Nullable String prefix,
             boolean keysOnly,
             long limit,
             Predicate<Received<Entry>> item) {
+        BiFunction<Call, Long, Received<KeyPage>> pages = (call, most) -> Received.of(
+                client.send(KeyCalls.keysOnly(KeyCalls.below(call, prefix, null), keysOnly)
+                        .with("limit", Math.min(most, PAGE))),
+                KeyPage.class);
+        AtomicBoolean wanted = new AtomicBoolean(true);
         long left = limit;
-        Call next = query;
+        Received<KeyPage> page = pages.apply(query, left);
         while (true) {
-            Call call = KeyCalls.keysOnly(KeyCalls.below(next, prefix, null), keysOnly)
-                    .with("limit", Math.min(left, PAGE));
-            Received<KeyPage> page = Received.of(client.send(call), KeyPage.class);
-            boolean wanted = true;
-            for (Received<Entry> each : page.each(KeyPage::items)) {
-                wanted = item.test(each);
-                left--;
-            }
+            List<Received<Entry>> items = page.each(KeyPage::items);
+            left -= items.size();
+            long most = left;
             String cursor = Objects.requireNonNullElse(page.value().cursor(), "");
-            if (cursor.isEmpty() || left <= 0 || !wanted) {
+            Supplier<Received<KeyPage>> next = cursor.isEmpty() || left <= 0
+                    ? null
+                    : ahead(() -> pages.apply(KeyCalls.LIST.with("cursor", cursor), most));
+            console.inBatch(() -> items.forEach(each -> wanted.set(item.test(each))));
+            if (next == null || !wanted.get()) {
                 return;
             }
-            next = KeyCalls.LIST.with("cursor", cursor);
+            page = next.get();
         }
+    }
+
+    /** Starts a request, so that the node works on the next page while this one is passed on. The result waits for it. */
+    private static <T> Supplier<T> ahead(Supplier<T> request) {
+        CompletableFuture<T> answer = CompletableFuture.supplyAsync(
+                request, task -> Thread.ofPlatform().name("next-page").daemon().start(task));
+        return () -> {
+            try {
+                return answer.join();
+            } catch (CompletionException failed) {
+                if (failed.getCause() instanceof Error fatal) {
+                    throw fatal;
+                }
+                throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+            }
+        };
     }
 
     /** A key or a folder to print. {@code details} are the columns after its name. */

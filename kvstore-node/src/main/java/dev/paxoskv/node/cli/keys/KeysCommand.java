@@ -90,7 +90,7 @@ public final class KeysCommand extends ClientCommand {
         try (RestClient client = endpoints.connect()) {
             Call call = read.call(KeyCalls.LIST, client, console);
             if (delimiter == null) {
-                KeyPages.read(client, call, prefix, true, limit, this::print);
+                KeyPages.read(console, client, call, prefix, true, limit, this::print);
             } else {
                 Call folder = KeyCalls.below(call, prefix, delimiter);
                 KeyPages.browse(client, folder, limit, this::rows, row -> row.print(console, output));
