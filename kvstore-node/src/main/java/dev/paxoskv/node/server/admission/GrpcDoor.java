@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Keeps gRPC clients away from a node that is out, on any port. etcd's clients spread their calls over all connections that
+ * Keeps gRPC clients away from a node that is out, or has no data yet, on any port. etcd's clients spread their calls over all connections that
  * complete the start of HTTP/2, and do not repeat a rejected write. So such connections must fail, while the same port still
  * answers probes and people. Thread-safe.
  */
@@ -66,7 +66,8 @@ public final class GrpcDoor {
             if (isTls ? first.contains("\2h2") && !first.contains("\10http/1.1") : first.startsWith("PRI ")) {
                 in.skipBytes(in.readableBytes());
                 Refusals.log(
-                        context.channel(), "this node has not joined its cluster or is excluded, and serves no gRPC");
+                        context.channel(),
+                        "this node has not finished joining its cluster or is excluded, and serves no gRPC");
                 var _ = context.close();
             } else {
                 context.pipeline().remove(this);

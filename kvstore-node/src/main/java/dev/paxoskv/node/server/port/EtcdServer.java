@@ -138,7 +138,7 @@ public final class EtcdServer {
         this.audit = audit;
         this.hosts = hosts;
         abortDrain = new AbortDrain(services.following()::abortedAttempts);
-        door = new GrpcDoor(services::isOut, abortDrain::accepted);
+        door = new GrpcDoor(services::hasNothingForClients, abortDrain::accepted);
         dismissal = new Dismissal(services::isOut);
     }
 

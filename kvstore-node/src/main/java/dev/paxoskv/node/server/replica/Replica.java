@@ -120,6 +120,12 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         return threads.isRepairing() || !threads.load().isReadable() ? null : threads.state();
     }
 
+    /** Whether this member has joined a running cluster, and has applied nothing yet. */
+    public boolean isEmptyNewcomer() {
+        return threads.state().appliedSlot() == 0
+                && genesis.configuration().member(self).isEmpty();
+    }
+
     /** Provides snapshots of this node's state to other members. */
     public SnapshotServer snapshots() {
         return threads.snapshots();

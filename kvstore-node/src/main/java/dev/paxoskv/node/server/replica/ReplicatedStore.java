@@ -96,6 +96,11 @@ public interface ReplicatedStore {
         return null;
     }
 
+    /** Whether this node is about to join, or has joined and still waits for its first data. Cheap. */
+    default boolean isEmptyNewcomer() {
+        return false;
+    }
+
     /** Whether the node is out because its files are missing. Its state does not change any more. */
     default boolean lacksFiles() {
         Exclusion exclusion = exclusion();

@@ -52,6 +52,7 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
     private static final String NO_LOGINS_YET = "the password of root is not applied yet";
 
     private volatile boolean awaitsLogins;
+    private volatile boolean wasUnformed;
     private volatile @Nullable Replica replica;
     private volatile @Nullable NodeAdmin admin;
     private volatile Verdict verdict = Verdict.IN;
@@ -92,7 +93,16 @@ public final class StartupGate implements ReplicatedStore, ClusterAdmin, NodeAdm
 
     /** Rejects requests that need a quorum, and reports the reason, while the node must stay out of its cluster. */
     void obey(Verdict current) {
+        if (current.isOutFor(Exclusion.Cause.NOT_ADDED)) {
+            wasUnformed = true;
+        }
         verdict = current;
+    }
+
+    @Override
+    public boolean isEmptyNewcomer() {
+        Replica running = replica;
+        return running == null ? wasUnformed : running.isEmptyNewcomer();
     }
 
     @Override

@@ -201,6 +201,11 @@ public final class Services implements AutoCloseable {
         return access.node().exclusion() != null;
     }
 
+    /** Whether the node is out, or has no data yet. A client that stays away then loses nothing, and saves detours. */
+    public boolean hasNothingForClients() {
+        return isOut() || access.node().isEmptyNewcomer();
+    }
+
     /** Whether this node cannot make progress, while other members may. Cheap. */
     public boolean isObstructed() {
         return access.node().obstacle() != null;

@@ -117,6 +117,24 @@ class MembershipTest {
     }
 
     @Test
+    void onlyAnAddedMemberWithoutDataIsAnEmptyNewcomer() {
+        try (LocalReplicas cluster = new LocalReplicas(directory, 2, options())) {
+            Replica founder = cluster.start(0);
+            assertThat(founder.applied().appliedSlot()).as("without a quorum").isZero();
+            assertThat(founder.isEmptyNewcomer()).isFalse();
+
+            cluster.start(1);
+            Member added = cluster.add();
+            Replica joining = cluster.start(2);
+            assertThat(joining.isEmptyNewcomer()).isTrue();
+
+            done(founder, new Change.AddLearner(added));
+            done(founder, new Change.Promote(added.id()));
+            Await.until("it has applied an entry", Duration.ofMinutes(1), () -> !joining.isEmptyNewcomer());
+        }
+    }
+
+    @Test
     void rejectsChangeForAnotherEpoch() {
         try (LocalReplicas cluster = new LocalReplicas(directory, 1, options())) {
             Replica node = cluster.start(0);
