@@ -120,7 +120,8 @@ public final class Replica implements ReplicatedStore, ClusterAdmin, SnapshotSer
         return threads.isRepairing() || !threads.load().isReadable() ? null : threads.state();
     }
 
-    /** Whether this member has joined a running cluster, and has applied nothing yet. */
+    /** A founder is never one, also while it has applied nothing. */
+    @Override
     public boolean isEmptyNewcomer() {
         return threads.state().appliedSlot() == 0
                 && genesis.configuration().member(self).isEmpty();
