@@ -69,7 +69,7 @@ class CompressionTest {
     void tellsATruncatedFileFromABrokenConnection() throws IOException {
         byte[] start = Arrays.copyOf(compressed(mixed(2 * MEMBER)), MEMBER / 2);
         InputStream broken = new SequenceInputStream(
-                new ByteArrayInputStream(start), new BrokenInputStream(new EOFException("the peer has left")));
+                new ByteArrayInputStream(start), new BrokenInputStream(() -> new EOFException("the peer has left")));
 
         assertThatThrownBy(() -> Unpacked.of(new ByteArrayInputStream(start)).readAllBytes())
                 .isInstanceOf(SnapshotException.class)
