@@ -31,7 +31,7 @@ spec:
           name: Result
           priority: 0
           type: string
-        - description: The size of the file in bytes.
+        - description: The uncompressed size in bytes.
           jsonPath: .status.sizeBytes
           name: Size
           priority: 0
@@ -329,7 +329,7 @@ spec:
                   description: "The SHA-256 checksum at the end of the file, in hex."
                   type: string
                 sizeBytes:
-                  description: The size of the file in bytes.
+                  description: The uncompressed size in bytes.
                   type: integer
                 startedAt:
                   description: When the job started.

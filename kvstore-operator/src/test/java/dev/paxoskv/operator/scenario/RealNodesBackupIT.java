@@ -9,11 +9,15 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +79,7 @@ class RealNodesBackupIT {
             return world.nodes.disk(claim.getMetadata().getUid()).resolve(Objects.requireNonNull(status().file()));
         }
 
-        void backUp() {
+        void backUp() throws IOException {
             before = writes.acknowledged();
             world.apply("PaxosKVBackup", "one", """
                 clusterName: demo
@@ -86,7 +90,9 @@ class RealNodesBackupIT {
             attempted = writes.attempted();
             assertThat(status().clusterId())
                     .isEqualTo(world.resource().getStatus().clusterId());
-            assertThat(file()).hasSize(Objects.requireNonNull(status().sizeBytes()));
+            try (InputStream content = new GZIPInputStream(Files.newInputStream(file()))) {
+                assertThat(content.transferTo(OutputStream.nullOutputStream())).isEqualTo(status().sizeBytes());
+            }
         }
 
         void restore() throws IOException {

@@ -16,7 +16,7 @@ public record PaxosKVBackupStatus(
                 "The path of the file in the destination. Use it as bootstrap.restore.path to restore the backup.")
         @Nullable String file,
 
-        @JsonPropertyDescription("The size of the file in bytes.") @PrinterColumn(name = "Size") @Nullable Long sizeBytes,
+        @JsonPropertyDescription("The uncompressed size in bytes.") @PrinterColumn(name = "Size") @Nullable Long sizeBytes,
 
         @JsonPropertyDescription("The SHA-256 checksum at the end of the file, in hex.") @Nullable String sha256,
 
