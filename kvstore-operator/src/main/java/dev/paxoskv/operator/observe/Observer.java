@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,6 +83,7 @@ public final class Observer {
         StatefulSet set = objects.set().orElse(null);
         Map<Integer, PersistentVolumeClaim> claims = claims(name, objects.claims());
         Map<Integer, Pod> pods = byOrdinal(name, objects.pods());
+        addNewClaims(name, claims, pods.keySet(), objects);
         LostNodes.Found nodes =
                 lostNodes.find(resource.getSpec().replacement(), claims, pods, objects, clock.instant());
         Map<Integer, NodeAddress> hosts = hosts(pods, trust);
@@ -164,6 +166,18 @@ public final class Observer {
             }
         }
         return byOrdinal;
+    }
+
+    /** A claim and its pod may have been created between the two lists. Such a pod has not lost its volume. */
+    private static void addNewClaims(
+            String cluster, Map<Integer, PersistentVolumeClaim> claims, Set<Integer> pods, ClusterObjects objects) {
+        for (int ordinal : pods) {
+            claims.computeIfAbsent(
+                    ordinal,
+                    _ -> objects.claim(ordinal)
+                            .filter(claim -> ObjectViews.isOf(cluster, claim))
+                            .orElse(null));
+        }
     }
 
     private static Map<Integer, Pod> byOrdinal(String cluster, List<Pod> pods) {

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
@@ -66,6 +67,9 @@ final class MockApiServer extends KubernetesCrudDispatcher {
 
     /** Whether the response to the removal of a last finalizer arrives long after the deletion. */
     volatile boolean lateDeletions;
+
+    /** A claim that the operator's lists lack, as if it had been created just after each of them. */
+    volatile @Nullable String lateClaim;
 
     /** The last applied fields of each object, by its UID. */
     private final Map<String, JsonNode> lastApplied = new ConcurrentHashMap<>();
@@ -127,6 +131,10 @@ final class MockApiServer extends KubernetesCrudDispatcher {
         if (path.endsWith("/selfsubjectrulesreviews")) {
             return new MockResponse().setResponseCode(201).setBody(Permissions.reviewOfLeaseRole());
         }
+        String late = lateClaim;
+        if (late != null && path.contains("/persistentvolumeclaims?") && !path.contains("watch=")) {
+            return listWithout(path, item -> item.at("/metadata/name").asText().equals(late));
+        }
         if (path.contains("/events?") && path.contains("involvedObject.uid")) {
             return eventsOfObject(path);
         }
@@ -136,11 +144,15 @@ final class MockApiServer extends KubernetesCrudDispatcher {
     /** The original mock does not know this field selector. */
     private MockResponse eventsOfObject(String path) {
         String uid = path.replaceFirst(".*involvedObject.uid(?:=|%3D)([^&]+).*", "$1");
+        return listWithout(
+                path, event -> !event.at("/involvedObject/uid").asText().equals(uid));
+    }
+
+    private MockResponse listWithout(String path, Predicate<JsonNode> hidden) {
         try {
             ObjectNode list = (ObjectNode) JSON.readTree(
                     handleGet(path.substring(0, path.indexOf('?'))).getBody().readUtf8());
-            var _ = list.withArrayProperty("items")
-                    .removeIf(event -> !event.at("/involvedObject/uid").asText().equals(uid));
+            var _ = list.withArrayProperty("items").removeIf(hidden);
             return new MockResponse().setResponseCode(200).setBody(list.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
