@@ -22,6 +22,7 @@ var scenarios = []scenario{
 	{"follower-disk", false, hangDisk},
 	{"leader-disk", true, hangDisk},
 	{"follower-frozen", false, func(sick, _ int) { suspend(sick, *length) }},
+	{"leader-frozen", true, func(sick, _ int) { suspend(sick, *length) }},
 	{"leader-killed", true, func(sick, _ int) { stop(sick, syscall.SIGKILL); time.Sleep(*length); start(sick) }},
 	{"rolling-restart", true, func(sick, _ int) {
 		for i := range 3 {

@@ -75,7 +75,7 @@ func main() {
 		}
 		slices.Reverse(systems)
 	}
-	fmt.Println("\n| fault | system | failed | slow | watch, s | lost a lease | leader changes |\n|---|---|---|---|---|---|---|")
+	fmt.Println("\n| fault | system | failed | slow | pause, s | watch, s | lost a lease | leader changes |\n|---|---|---|---|---|---|---|---|")
 	for _, s := range chosen {
 		for _, name := range []string{"PaxosKV", "etcd"} {
 			if runs := results[[2]string{s.name, name}]; runs != nil {
