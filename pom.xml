@@ -44,7 +44,7 @@
     <!-- It follows Netty, whose internals it uses: this version is built with Netty 4.1.142. -->
     <vertx.version>4.5.38</vertx.version>
     <!-- CVE-2026-54513. -->
-    <jackson.version>2.21.9</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <!-- CVE-2026-8763. -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- CVE-2026-47244. Version 1.83 needs Netty 4.2, but Vert.x 4 uses 4.1. -->
@@ -60,7 +60,7 @@
     <!-- CVE-2026-119078. -->
     <commons-codec.version>1.23.0</commons-codec.version>
 
-    <h2-mvstore.version>2.4.240</h2-mvstore.version>
+    <h2-mvstore.version>2.5.252</h2-mvstore.version>
     <!-- The last version for Vert.x 4, which Quarkus 3.33 uses. Version 0.8.6 needs Vert.x 5. -->
     <jetcd.version>0.8.5</jetcd.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -81,12 +81,12 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <cel.version>0.15.0</cel.version>
+    <cel.version>0.16.0</cel.version>
     <!-- The classes of CEL need a newer runtime than Quarkus selects. Only the operator's tests use it. -->
-    <cel.protobuf.version>4.36.2</cel.protobuf.version>
+    <cel.protobuf.version>4.37.1</cel.protobuf.version>
     <helm-java.version>0.0.21</helm-java.version>
     <httpclient5.version>5.7</httpclient5.version>
-    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <openapi-generator.version>7.29.0</openapi-generator.version>
     <openapi-style-validator.version>1.11</openapi-style-validator.version>
 
     <error-prone.version>2.54.0</error-prone.version>

@@ -9,7 +9,7 @@ import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVStoreException;
 
 /**
- * Assigns the bytes of a chunk to maps, using the table of pages at the chunk's end (MVStore 2.4). The pages are in the
+ * Assigns the bytes of a chunk to maps, using the table of pages at the chunk's end (MVStore 2.5). The pages are in the
  * order of the table, without gaps.
  */
 final class ChunkPages {

@@ -17,7 +17,7 @@ import org.h2.mvstore.MVStoreException;
  * blank. So each byte stores four bits.
  */
 final class ChunkSeal {
-    /** MVStore pads footers to this length (MVStore 2.4). */
+    /** MVStore pads footers to this length (MVStore 2.5). */
     private static final int FOOTER_BYTES = 128;
 
     private static final int SUM_DIGITS = 8;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * copy of those.
  * </ul>
  *
- * <p>Depends on the chunk format and the protected methods of H2's MVStore 2.4.240, which the power-loss test verifies.
+ * <p>Depends on the chunk format and the protected methods of H2's MVStore 2.5, which the power-loss test verifies.
  */
 public final class SafeFileStore extends DiskFileStore {
     public static final String STORE_FILE = "paxoskv.mv";
