@@ -107,7 +107,9 @@ final class ArchiveLogCommand implements Callable<Integer> {
             }
             Clock now = ArchiveInput.now();
             Printer printer = new Printer();
-            backup.changes(keys, start, end, now, work.path(), printer);
+            try (Console.Batch _ = console.batch()) {
+                backup.changes(keys, start, end, now, work.path(), printer);
+            }
             if (printer.hidden > 0) {
                 console.err()
                         .println("changes of users, roles, quotas and classes: " + printer.hidden

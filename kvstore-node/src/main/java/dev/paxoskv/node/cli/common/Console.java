@@ -23,13 +23,18 @@ public record Console(InputStream in, PrintStream out, PrintStream err) {
                 new TerminalStream(new PrintStream(System.err, true, UTF_8)));
     }
 
-    /** Runs an action that prints many lines, and does not wait. A failure of the output may show only afterwards. */
-    public void inBatch(Runnable action) {
-        if (out instanceof StandardOutput standard) {
-            standard.inBatch(action);
-        } else {
-            action.run();
-        }
+    /** Its end writes the rest of the output. */
+    public interface Batch extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /**
+     * Buffers the output of a long list, for which a write of each line would take most of the time. A terminal gets each line at
+     * once. A failure of the output may show only after the batch.
+     */
+    public Batch batch() {
+        return out instanceof StandardOutput standard ? standard.beginBatch() : () -> {};
     }
 
     /** Returns whether a write has failed because the output is a pipe that its reader has closed. */

@@ -31,15 +31,13 @@ final class StandardOutput extends PrintStream {
         this.batch = batch;
     }
 
-    /** Passes on what an action prints in a few large writes. A write for each line would take most of the time. */
-    void inBatch(Runnable action) {
+    /** Passes on what is printed in a few large writes, until the end of the batch. */
+    Console.Batch beginBatch() {
         batch.isOpen = true;
-        try {
-            action.run();
-        } finally {
+        return () -> {
             batch.isOpen = false;
             flush();
-        }
+        };
     }
 
     @Override

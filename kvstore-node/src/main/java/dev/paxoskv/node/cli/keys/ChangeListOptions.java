@@ -82,10 +82,12 @@ final class ChangeListOptions {
             Received<ChangePage> page = Received.of(client.send(call.with("cursor", cursor)), ChangePage.class);
             first = Objects.requireNonNullElse(first, page.value());
             page.value().authors().forEach(each -> tallies.merge(authorOf(each.first()), each, ChangeListOptions::sum));
-            for (Received<ChangePage.Item> change : page.each(ChangePage::items)) {
-                String line = line(change.value());
-                output.print(console, line, line, change::json);
-                left--;
+            try (Console.Batch _ = console.batch()) {
+                for (Received<ChangePage.Item> change : page.each(ChangePage::items)) {
+                    String line = line(change.value());
+                    output.print(console, line, line, change::json);
+                    left--;
+                }
             }
             cursor = page.value().cursor();
         } while (cursor != null && left > 0 && !console.out().checkError());

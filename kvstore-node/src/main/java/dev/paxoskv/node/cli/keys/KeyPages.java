@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,7 +47,6 @@ final class KeyPages {
                 client.send(KeyCalls.keysOnly(KeyCalls.below(call, prefix, null), keysOnly)
                         .with("limit", Math.min(most, PAGE))),
                 KeyPage.class);
-        AtomicBoolean wanted = new AtomicBoolean(true);
         long left = limit;
         Received<KeyPage> page = pages.apply(query, left);
         while (true) {
@@ -59,8 +57,13 @@ final class KeyPages {
             Supplier<Received<KeyPage>> next = cursor.isEmpty() || left <= 0
                     ? null
                     : ahead(() -> pages.apply(KeyCalls.LIST.with("cursor", cursor), most));
-            console.inBatch(() -> items.forEach(each -> wanted.set(item.test(each))));
-            if (next == null || !wanted.get()) {
+            boolean wanted = true;
+            try (Console.Batch _ = console.batch()) {
+                for (Received<Entry> each : items) {
+                    wanted = item.test(each);
+                }
+            }
+            if (next == null || !wanted) {
                 return;
             }
             page = next.get();

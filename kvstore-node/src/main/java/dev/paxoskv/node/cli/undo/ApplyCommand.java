@@ -206,7 +206,8 @@ public final class ApplyCommand extends ClientCommand {
             origins.showAuthorsByDefault();
         }
         Goal.Baseline baseline;
-        try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
+        try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId());
+                Console.Batch _ = console.batch()) {
             Consumer<Difference> receiver = each -> {
                 Action action = each.action(false);
                 steps.add(plan, action, each);

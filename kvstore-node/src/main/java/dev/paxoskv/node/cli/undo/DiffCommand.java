@@ -78,8 +78,11 @@ public final class DiffCommand extends ClientCommand {
     public Integer call() {
         KeyGoal goal = keys.goal("--from", from, sources);
         try (ClusterKeys client = new ClusterKeys(endpoints.connect(), console.err()::println)) {
-            Baseline baseline = sources.plan(
-                    console, client, goal, this::print, () -> origins.areShown(lines < RevertReport.SHOWN_LINES));
+            Baseline baseline;
+            try (Console.Batch _ = console.batch()) {
+                baseline = sources.plan(
+                        console, client, goal, this::print, () -> origins.areShown(lines < RevertReport.SHOWN_LINES));
+            }
             console.out().flush();
             console.err().println("compared with " + baseline.description());
             if (!baseline.isComplete()) {

@@ -46,7 +46,8 @@ final class KeyPlan {
     Planned into(Path file, SourceOptions sources, KeyGoal goal) throws IOException {
         Baseline baseline;
         boolean isComplete;
-        try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId())) {
+        try (PlanFile.Writer plan = new PlanFile.Writer(file, client.clusterId());
+                Console.Batch _ = console.batch()) {
             baseline = sources.plan(
                     console,
                     client,

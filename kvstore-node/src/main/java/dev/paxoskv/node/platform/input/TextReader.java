@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * a fixed amount. It is not thread-safe.
  */
 public final class TextReader extends Reader {
-    private static final int BUFFER_SIZE = 8192;
+    /** Small, because a directory of keys needs a reader for each file. The decoder has a larger buffer. */
+    private static final int BUFFER_SIZE = 512;
 
     private final Reader in;
     private final Charset charset;

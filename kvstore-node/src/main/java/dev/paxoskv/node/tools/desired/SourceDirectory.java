@@ -9,7 +9,6 @@ import dev.paxoskv.node.statemachine.command.RequestSize;
 import dev.paxoskv.node.tools.rest.OperationFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -80,14 +79,14 @@ public final class SourceDirectory extends SimpleFileVisitor<Path> {
         if (!attributes.isRegularFile()) {
             throw invalid(file, "is not a regular file");
         }
+        if (attributes.size() > RequestSize.MOST.bytes()) {
+            throw keys.tooLarge(0, nameOf(file));
+        }
         byte[] content;
-        try (InputStream in = Files.newInputStream(file)) {
-            content = in.readNBytes(RequestSize.MOST.bytes() + 1);
+        try {
+            content = Files.readAllBytes(file);
         } catch (IOException unreadable) {
             return visitFileFailed(file, unreadable);
-        }
-        if (content.length > RequestSize.MOST.bytes()) {
-            throw keys.tooLarge(0, nameOf(file));
         }
         keys.add(nameOf(file), isExact ? content : valueOf(content), 0);
         return FileVisitResult.CONTINUE;
