@@ -23,7 +23,8 @@ import java.util.function.Supplier;
  * verifies the checksum of every entry, so that damage is found while other members can still repair it.
  */
 final class Checkpointer {
-    private static final int SCAN_BYTES = 1 << 20;
+    /** The next write waits for a page. */
+    private static final int SCAN_BYTES = 256 << 10;
 
     /** The pause before the same damaged entry is reported again: perhaps no other member has it any more. */
     private static final long REPORT_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
