@@ -1,8 +1,10 @@
 package dev.paxoskv.node.statemachine;
 
 import dev.paxoskv.node.statemachine.store.BinaryWriter;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
@@ -80,6 +82,11 @@ public final class StateRestorer {
             @Override
             public void add(byte[] key, Version version) {
                 sink.add(key, version);
+            }
+
+            @Override
+            public void addAll(List<BorrowedVersion> versions) {
+                sink.addAll(versions);
             }
 
             @Override

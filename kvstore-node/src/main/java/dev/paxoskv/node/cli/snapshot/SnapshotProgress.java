@@ -4,7 +4,8 @@ import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.ProgressBar;
 import dev.paxoskv.node.data.snapshot.SnapshotHeader;
 import dev.paxoskv.node.data.snapshot.SnapshotSink;
-import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the progress of reading a snapshot as a {@link ProgressBar}, and passes on the content. Used by one thread. */
@@ -34,9 +35,9 @@ public final class SnapshotProgress implements SnapshotSink {
     }
 
     @Override
-    public void version(byte[] key, Version version) {
-        sink.version(key, version);
-        step();
+    public void versions(List<BorrowedVersion> versions) {
+        sink.versions(versions);
+        step(versions.size());
     }
 
     @Override
@@ -49,11 +50,11 @@ public final class SnapshotProgress implements SnapshotSink {
         sink.authors(part);
     }
 
-    private void step() {
-        entries++;
-        if (bar != null) {
+    private void step(int more) {
+        entries += more;
+        if (bar != null && more > 0) {
             bar.show(entries);
-            if (entries == total) {
+            if (entries >= total) {
                 bar.close();
             }
         }

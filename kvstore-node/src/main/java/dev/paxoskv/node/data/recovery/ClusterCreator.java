@@ -13,8 +13,8 @@ import dev.paxoskv.node.statemachine.FollowState;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.StateRestorer;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.StateSink;
-import dev.paxoskv.node.statemachine.store.Version;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -101,8 +101,8 @@ final class ClusterCreator implements SnapshotSink, AutoCloseable {
     }
 
     @Override
-    public void version(byte[] key, Version version) {
-        filler().version(key, version);
+    public void versions(List<BorrowedVersion> versions) {
+        filler().versions(versions);
     }
 
     @Override

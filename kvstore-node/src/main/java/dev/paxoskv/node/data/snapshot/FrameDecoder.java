@@ -1,6 +1,6 @@
 package dev.paxoskv.node.data.snapshot;
 
-import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +19,13 @@ public final class FrameDecoder {
     /**
      * Decodes the next frame.
      *
+     * @param onWritten runs when the array of the frame may be reused
      * @throws SnapshotException if it is damaged or a different one; none of its content is ever returned
      */
-    public DecodedFrame decode(ByteBuffer frame) {
+    public DecodedFrame decode(ByteBuffer frame, Runnable onWritten) {
         try {
             reader.accept(frame);
-            return new DecodedFrame(List.copyOf(calls), frame.remaining(), reader.isComplete());
+            return new DecodedFrame(List.copyOf(calls), frame.remaining(), reader.isComplete(), onWritten);
         } finally {
             calls.clear();
         }
@@ -37,8 +38,8 @@ public final class FrameDecoder {
         }
 
         @Override
-        public void version(byte[] key, Version version) {
-            calls.add(sink -> sink.version(key, version));
+        public void versions(List<BorrowedVersion> versions) {
+            calls.add(sink -> sink.versions(versions));
         }
 
         @Override

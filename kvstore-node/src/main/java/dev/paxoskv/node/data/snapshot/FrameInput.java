@@ -1,11 +1,14 @@
 package dev.paxoskv.node.data.snapshot;
 
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.Version;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /** Reads the content of a frame with a correct checksum. Any error was already present when it was written. */
 final class FrameInput {
+    private static final byte[] NO_VALUE = {};
+
     private final ByteBuffer in;
     private final long index;
 
@@ -35,16 +38,26 @@ final class FrameInput {
     }
 
     byte[] getBytes(int length) {
-        if (length < 0 || length > in.remaining()) {
-            throw tooShort();
-        }
+        ByteBuffer slice = getSlice(length);
         byte[] value = new byte[length];
-        in.get(value);
+        slice.get(value);
         return value;
     }
 
-    Version getVersion() {
-        return new Version(getLong(), getInt(), getLong(), getLong(), getLong(), getBytes());
+    private ByteBuffer getSlice(int length) {
+        if (length < 0 || length > in.remaining()) {
+            throw tooShort();
+        }
+        ByteBuffer slice = in.slice(in.position(), length);
+        in.position(in.position() + length);
+        return slice;
+    }
+
+    BorrowedVersion getVersion() {
+        return new BorrowedVersion(
+                getBytes(),
+                new Version(getLong(), getInt(), getLong(), getLong(), getLong(), NO_VALUE),
+                getSlice(getInt()));
     }
 
     int remaining() {

@@ -1,8 +1,11 @@
 package dev.paxoskv.node.data.snapshot;
 
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.Keys;
 import dev.paxoskv.node.statemachine.store.Version;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +73,7 @@ public final class SnapshotReader {
         accept(ByteBuffer.wrap(frame));
     }
 
-    /** The same for the remaining bytes of a buffer. The sink gets copies, so the caller may reuse the buffer. */
+    /** The same for the remaining bytes of a buffer. The values that the sink gets are parts of it. */
     public void accept(ByteBuffer frame) {
         long capture = header == null ? 0 : header.capture();
         FrameInput in = new FrameInput(
@@ -94,15 +97,16 @@ public final class SnapshotReader {
     private FramePosition entries(FrameInput in) {
         FramePosition next = next(in);
         boolean isLive = position.section() == Section.LIVE;
+        List<BorrowedVersion> versions = new ArrayList<>();
         for (int left = in.getInt(); left > 0; left--) {
-            byte[] key = in.getBytes();
-            Version version = in.getVersion();
-            requireOrder(key, version);
-            live += isLive ? 1 : 0;
-            entries++;
-            sink.version(key, version);
+            BorrowedVersion version = in.getVersion();
+            requireOrder(version.key(), version.numbers());
+            versions.add(version);
         }
         in.requireEnd();
+        live += isLive ? versions.size() : 0;
+        entries += versions.size();
+        sink.versions(versions);
         if (next.section() != position.section()) {
             lastKey = null;
         }

@@ -1,6 +1,7 @@
 package dev.paxoskv.node.data.snapshot;
 
-import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -15,8 +16,11 @@ public interface SnapshotSink {
     /** The snapshot starts; throws to reject it. */
     default void begin(SnapshotHeader header) {}
 
-    /** A version or a tombstone, in the order of the {@linkplain SnapshotHeader#format format}. */
-    default void version(byte[] key, Version version) {}
+    /**
+     * The versions and tombstones of a frame, in the order of the {@linkplain SnapshotHeader#format format}. Their values are
+     * parts of the frame.
+     */
+    default void versions(List<BorrowedVersion> versions) {}
 
     /** The next part of the session table. */
     default void sessions(byte[] part) {}
@@ -35,8 +39,8 @@ public interface SnapshotSink {
             }
 
             @Override
-            public void version(byte[] key, Version version) {
-                next.version(key, version);
+            public void versions(List<BorrowedVersion> versions) {
+                next.versions(versions);
             }
 
             @Override

@@ -2,9 +2,10 @@ package dev.paxoskv.node.data.snapshot;
 
 import dev.paxoskv.node.statemachine.StateRestorer;
 import dev.paxoskv.node.statemachine.command.Limits;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.StateSink;
-import dev.paxoskv.node.statemachine.store.Version;
 import java.io.ByteArrayOutputStream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +55,8 @@ public final class StateFiller implements SnapshotSink {
     }
 
     @Override
-    public void version(byte[] key, Version version) {
-        sink.add(key, version);
+    public void versions(List<BorrowedVersion> versions) {
+        sink.addAll(versions);
     }
 
     @Override

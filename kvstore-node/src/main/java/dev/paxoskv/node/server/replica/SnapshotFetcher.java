@@ -206,7 +206,7 @@ final class SnapshotFetcher implements Worker.Task {
                 }
                 ByteBuffer frame = pull.next(POLL);
                 if (frame != null) {
-                    pass(transfer, frame);
+                    pass(transfer, frame, pull);
                     lastNanos = nanoTime.getAsLong();
                     logProgress(transfer, from, lastNanos);
                 } else if (nanoTime.getAsLong() - lastNanos > SILENCE_NANOS) {
@@ -219,9 +219,9 @@ final class SnapshotFetcher implements Worker.Task {
     }
 
     /** Verifies a frame, and passes it to the applier. */
-    private void pass(Transfer transfer, ByteBuffer frame) throws SnapshotPullException {
+    private void pass(Transfer transfer, ByteBuffer frame, SnapshotPull pull) throws SnapshotPullException {
         LargeValues.requireHeapFor(frame.remaining());
-        DecodedFrame decoded = transfer.decoder.decode(frame);
+        DecodedFrame decoded = transfer.decoder.decode(frame, () -> pull.recycle(frame));
         requireUsable(transfer.reader.header());
         transfer.pipe.add(decoded);
         transfer.bytes += decoded.bytes();

@@ -35,9 +35,6 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
     private final FrameMarshaller marshaller = new FrameMarshaller();
     private @Nullable ClientCallStreamObserver<SnapshotRequest> call;
 
-    /** The frame that the receiving thread has taken last, and may still read. */
-    private @Nullable ByteBuffer taken;
-
     /** The received frames. */
     private sealed interface Event {
         record Arrived(ByteBuffer frame) implements Event {}
@@ -95,10 +92,6 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
 
     @Override
     public @Nullable ByteBuffer next(Duration patience) throws SnapshotPullException, InterruptedException {
-        if (taken != null) {
-            marshaller.recycle(taken);
-            taken = null;
-        }
         Event event = events.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
         return switch (event) {
             case null -> null;
@@ -106,7 +99,6 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
                 if (call != null) {
                     call.request(1);
                 }
-                taken = frame;
                 yield frame;
             }
             case Event.Ended(SnapshotPullException why) -> {
@@ -114,6 +106,11 @@ final class IncomingSnapshot implements SnapshotPull, ClientResponseObserver<Sna
                 throw why;
             }
         };
+    }
+
+    @Override
+    public void recycle(ByteBuffer frame) {
+        marshaller.recycle(frame);
     }
 
     @Override

@@ -8,8 +8,9 @@ import dev.paxoskv.node.data.storage.StorageOptions;
 import dev.paxoskv.node.statemachine.StateMachine;
 import dev.paxoskv.node.statemachine.command.Limits;
 import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
-import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,8 +66,8 @@ class LongCaptureTest {
         int[] largest = {0};
         SnapshotReader reader = new SnapshotReader(new SnapshotSink() {
             @Override
-            public void version(byte[] key, Version version) {
-                entries[0]++;
+            public void versions(List<BorrowedVersion> versions) {
+                entries[0] += versions.size();
             }
         });
         try (FrameSource source = sample.capture()) {

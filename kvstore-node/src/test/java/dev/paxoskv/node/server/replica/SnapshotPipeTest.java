@@ -37,6 +37,6 @@ class SnapshotPipeTest {
     }
 
     private static DecodedFrame frame(int bytes) {
-        return new DecodedFrame(List.of(), bytes, false);
+        return new DecodedFrame(List.of(), bytes, false, () -> {});
     }
 }

@@ -84,6 +84,7 @@ class PeerSnapshotTest {
                     ByteBuffer frame = Objects.requireNonNull(pull.next(TestNode.PATIENCE));
                     arrays.add(frame.array());
                     reader.accept(frame);
+                    pull.recycle(frame);
                 }
             }
             assertThat(reader.position().index()).isGreaterThan(30);

@@ -9,7 +9,6 @@ import dev.paxoskv.node.server.replica.peers.SnapshotPullException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,6 @@ final class Transfer implements SnapshotPull {
     private final Replica sender;
     private final Link link;
     private final Deque<byte[]> frames = new ArrayDeque<>();
-    private byte[] taken = {};
     private @Nullable String ended;
     private boolean closed;
 
@@ -61,7 +59,6 @@ final class Transfer implements SnapshotPull {
 
     @Override
     public @Nullable ByteBuffer next(Duration patience) throws SnapshotPullException {
-        Arrays.fill(taken, (byte) 0); // the transport reuses it
         long end = scheduler.now() + patience.toNanos();
         while (frames.isEmpty() && scheduler.now() < end) {
             if (from.replica() != sender) {
@@ -75,8 +72,12 @@ final class Transfer implements SnapshotPull {
         if (frames.isEmpty()) {
             return null;
         }
-        taken = frames.remove();
-        return ByteBuffer.wrap(taken);
+        return ByteBuffer.wrap(frames.remove());
+    }
+
+    @Override
+    public void recycle(ByteBuffer frame) {
+        frame.clear().put(new byte[frame.capacity()]); // the transport reuses it
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.statemachine.store;
 
+import java.util.List;
+
 /** Receives a complete state, for example from a snapshot. Only one thread may use it. */
 public interface StateSink {
 
@@ -13,6 +15,11 @@ public interface StateSink {
 
     /** Adds a version or a tombstone. The order does not matter, unless it was promised. */
     void add(byte[] key, Version version);
+
+    /** The same for versions whose values are valid only during this call. */
+    default void addAll(List<BorrowedVersion> versions) {
+        versions.forEach(each -> add(each.key(), each.copy()));
+    }
 
     /** Puts a small named entry: see {@link StateStore#meta}. */
     void putMeta(String name, byte[] value);

@@ -9,7 +9,7 @@ import dev.paxoskv.node.data.snapshot.SnapshotSink;
 import dev.paxoskv.node.statemachine.AuthState;
 import dev.paxoskv.node.statemachine.ExportedState;
 import dev.paxoskv.node.statemachine.Lease;
-import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -78,9 +78,11 @@ public final class EtcdExport implements SnapshotSink, Closeable {
     }
 
     @Override
-    public void version(byte[] key, Version version) {
+    public void versions(List<BorrowedVersion> versions) {
         try {
-            changes.add(key, version);
+            for (BorrowedVersion each : versions) {
+                changes.add(each.key(), each.copy());
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -28,12 +28,23 @@ class BytesType extends BasicDataType<byte[]> {
 
     @Override
     public byte[] read(ByteBuffer in) {
+        return copy(slice(in));
+    }
+
+    /** Passes the next value, and returns it without a copy. */
+    static ByteBuffer slice(ByteBuffer in) {
         int length = DataUtils.readVarInt(in);
         if (length < 0 || length > in.remaining()) {
             throw DataUtils.newMVStoreException(DataUtils.ERROR_FILE_CORRUPT, "a value of {0} bytes", length);
         }
-        byte[] bytes = new byte[length];
-        in.get(bytes);
+        ByteBuffer value = in.slice(in.position(), length);
+        in.position(in.position() + length);
+        return value;
+    }
+
+    static byte[] copy(ByteBuffer value) {
+        byte[] bytes = new byte[value.remaining()];
+        value.get(0, bytes);
         return bytes;
     }
 

@@ -3,9 +3,11 @@ package dev.paxoskv.node.data.storage.mvstore;
 import dev.paxoskv.node.data.storage.versions.StateFile;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.LazyBytes;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVMap;
@@ -63,12 +65,21 @@ final class MvStateFile implements StateFile {
 
     @Override
     public byte @Nullable [] get(long block) {
+        return read(() -> blocks.get(block));
+    }
+
+    @Override
+    public @Nullable ByteBuffer borrow(long block) {
+        return read(() -> BlockType.borrow(blocks, block));
+    }
+
+    private <T> @Nullable T read(Supplier<@Nullable T> reader) {
         if (stopped.getAsBoolean()) {
             throw new CancellationException("the node is stopping");
         }
         MVStore.TxCounter used = blocks.getStore().registerVersionUsage();
         try {
-            return blocks.get(block);
+            return reader.get();
         } catch (MVStoreException | AssertionError e) {
             throw unreadable(e);
         } finally {

@@ -2,6 +2,8 @@ package dev.paxoskv.node.data.storage.versions;
 
 import dev.paxoskv.node.data.storage.versions.index.StoredVersion;
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The blocks of a state on disk, each with its {@linkplain BlockHead head}. A start builds the index from the heads, so it
  * reads no values.
  *
- * <p>One thread writes; {@link #get} and {@link #damaged} are thread-safe.
+ * <p>One thread writes; {@link #borrow}, {@link #get} and {@link #damaged} are thread-safe.
  */
 final class BlockFile {
     private final StateFile blocks;
@@ -21,31 +23,52 @@ final class BlockFile {
     }
 
     /**
-     * Returns the content of a block, or null if there is none. Shared: do not modify it.
+     * Returns the content of a block, or null if there is none. See {@link StateFile#borrow}.
      *
      * @throws DamagedStateException if it is damaged
      */
-    byte @Nullable [] get(long block) {
-        byte[] content = blocks.get(block);
-        if (content != null && !BlockFormat.isIntact(content, block, blocks.isVerified())) {
-            throw damaged("the block of changes from " + block + " on is damaged");
+    @Nullable ByteBuffer borrow(long block) {
+        ByteBuffer content = blocks.borrow(block);
+        if (content != null) {
+            requireIntact(content, block);
         }
         return content;
     }
 
-    /** Returns the versions of a block. */
+    /** The same in an array that stays valid. Shared: do not modify it. */
+    @SuppressWarnings("ByteBufferBackingArray") // only if the block fills it
+    byte @Nullable [] get(long block) {
+        ByteBuffer content = borrow(block);
+        if (content == null) {
+            return null;
+        }
+        byte[] array = content.array();
+        int from = content.arrayOffset();
+        return array.length == content.limit() ? array : Arrays.copyOfRange(array, from, from + content.limit());
+    }
+
+    private void requireIntact(ByteBuffer content, long block) {
+        if (!BlockFormat.isIntact(content, block, blocks.isVerified())) {
+            throw damaged("the block of changes from " + block + " on is damaged");
+        }
+    }
+
+    /** Returns the versions of a block that the writer is about to change, which needs the same page of the file. */
     List<StoredVersion> read(long block) {
-        byte[] content = get(block);
+        byte[] content = blocks.get(block);
         if (content == null) {
             throw damaged("the block of changes from " + block + " on is missing");
         }
+        requireIntact(ByteBuffer.wrap(content), block);
         return BlockFormat.decode(content);
     }
 
     /** Returns the head of a block. */
     byte[] head(long block) {
         byte[] head = heads.get(block);
-        if (head == null || !BlockFormat.isIntact(head, block, heads.isVerified()) || BlockFormat.count(head) == 0) {
+        if (head == null
+                || !BlockFormat.isIntact(ByteBuffer.wrap(head), block, heads.isVerified())
+                || BlockFormat.count(head) == 0) {
             throw damaged("the head of the block of changes from " + block + " on is missing or damaged");
         }
         return head;
@@ -53,10 +76,15 @@ final class BlockFile {
 
     /** Adds or replaces the block of these versions. Returns its size. */
     int put(List<StoredVersion> versions) {
+        return put(versions, BlockFormat.valuesOf(versions));
+    }
+
+    /** The same with other values in place of those of the versions. */
+    int put(List<StoredVersion> versions, List<ByteBuffer> values) {
         long block = versions.getFirst().change();
-        byte[] content = BlockFormat.encode(versions);
+        byte[] content = BlockFormat.encode(versions, values);
         blocks.put(block, content);
-        heads.put(block, BlockHead.of(versions));
+        heads.put(block, BlockHead.of(versions, values));
         return content.length;
     }
 

@@ -42,9 +42,24 @@ public final class BlockFormat {
 
     /** Encodes versions, which must be in ascending order of their changes and {@linkplain #fits fit} into a block. */
     static byte[] encode(List<StoredVersion> versions) {
+        return encode(versions, valuesOf(versions));
+    }
+
+    static List<ByteBuffer> valuesOf(List<StoredVersion> versions) {
+        List<ByteBuffer> values = new ArrayList<>(versions.size());
+        versions.forEach(each -> values.add(ByteBuffer.wrap(each.version().value())));
+        return values;
+    }
+
+    /** The same with the remaining bytes of these buffers in place of the values. Does not move them. */
+    static byte[] encode(List<StoredVersion> versions, List<ByteBuffer> values) {
         int size = HEADER_BYTES;
-        for (StoredVersion each : versions) {
-            size = Math.addExact(size, TABLE_ENTRY_BYTES + encodedSize(each));
+        for (int i = 0; i < versions.size(); i++) {
+            size = Math.addExact(
+                    size,
+                    TABLE_ENTRY_BYTES
+                            + encodedSize(versions.get(i))
+                            + values.get(i).remaining());
         }
         byte[] bytes = new byte[size];
         ByteBuffer out = ByteBuffer.wrap(bytes);
@@ -52,13 +67,17 @@ public final class BlockFormat {
         out.putInt(Integer.BYTES, versions.size()).putLong(2 * Integer.BYTES, first);
         int table = HEADER_BYTES;
         out.position(HEADER_BYTES + versions.size() * TABLE_ENTRY_BYTES);
-        for (StoredVersion each : versions) {
+        for (int i = 0; i < versions.size(); i++) {
+            StoredVersion each = versions.get(i);
             out.putInt(table, Math.toIntExact(each.change() - first));
             out.putInt(table + Integer.BYTES, out.position());
             table += TABLE_ENTRY_BYTES;
             put(out, each);
+            ByteBuffer value = values.get(i);
+            value.get(value.position(), bytes, out.position(), value.remaining());
+            out.position(out.position() + value.remaining());
         }
-        out.putInt(0, checksum(bytes));
+        out.putInt(0, checksum(out));
         return bytes;
     }
 
@@ -81,10 +100,10 @@ public final class BlockFormat {
                 + numberSize(version.subRevision())
                 + numberSize(version.createRevision())
                 + numberSize(version.version())
-                + numberSize(version.lease())
-                + version.value().length;
+                + numberSize(version.lease());
     }
 
+    /** Writes all that precedes the value. */
     private static void put(ByteBuffer out, StoredVersion stored) {
         Version version = stored.version();
         putNumber(out, stored.key().length);
@@ -94,7 +113,6 @@ public final class BlockFormat {
         putNumber(out, version.createRevision());
         putNumber(out, version.version());
         putNumber(out, version.lease());
-        out.put(version.value());
     }
 
     private static void putNumber(ByteBuffer out, long number) {
@@ -111,20 +129,25 @@ public final class BlockFormat {
         return (Long.SIZE - Long.numberOfLeadingZeros(number | 1) + 6) / 7;
     }
 
-    private static int checksum(byte[] bytes) {
+    private static int checksum(ByteBuffer block) {
         CRC32C crc = new CRC32C();
-        LongChecksums.update(crc, bytes, Integer.BYTES, bytes.length - Integer.BYTES);
+        LongChecksums.update(crc, block.slice(Integer.BYTES, block.limit() - Integer.BYTES));
         return (int) crc.getValue();
     }
 
-    /** Returns whether a block is intact. */
-    public static boolean isIntact(byte[] block) {
-        return block.length >= HEADER_BYTES && intAt(block, 0) == checksum(block);
+    /** Returns whether a block, which fills a buffer up to its limit, is intact. */
+    public static boolean isIntact(ByteBuffer block) {
+        return block.limit() >= HEADER_BYTES && block.getInt(0) == checksum(block);
     }
 
     /** Returns whether a block is intact and is the expected one. It skips the checksum if that is already verified. */
-    static boolean isIntact(byte[] block, long firstChange, boolean verified) {
-        return block.length >= HEADER_BYTES && firstChange(block) == firstChange && (verified || isIntact(block));
+    static boolean isIntact(ByteBuffer block, long firstChange, boolean verified) {
+        return block.limit() >= HEADER_BYTES && firstChange(block) == firstChange && (verified || isIntact(block));
+    }
+
+    /** Returns the number of an intact block. */
+    public static long firstChange(ByteBuffer block) {
+        return block.getLong(2 * Integer.BYTES);
     }
 
     static int count(byte[] block) {
@@ -189,7 +212,7 @@ public final class BlockFormat {
     @SuppressWarnings("ByteBufferBackingArray") // with its offset
     private static @Nullable VersionReader find(ByteBuffer block, long change) {
         int count = block.getInt(Integer.BYTES);
-        long distance = change - block.getLong(2 * Integer.BYTES);
+        long distance = change - firstChange(block);
         int from = 0;
         int to = Math.clamp(distance + 1, 0, count);
         for (int index = to - 1; from < to; index = (from + to) >>> 1) { // without gaps, the first try finds it

@@ -26,6 +26,12 @@ final class Blocks {
     /** Odd while the writer moves versions between blocks; changes each time. */
     private volatile int moves;
 
+    /** An undo asks for the same revision, or a near one, for each key. */
+    private volatile @Nullable Searched lastSearched;
+
+    /** The content of a block, which stays the same until the next move. */
+    private record Searched(long block, int moves, byte[] content) {}
+
     /** Creates blocks without versions; the next change is the first one. */
     Blocks(BlockFile file, BlockCache cache, BlockSizes sizes) {
         this.file = file;
@@ -114,8 +120,8 @@ final class Blocks {
         }
         Block block = searched.get(index);
         T cached = cache.read(block, reader);
-        byte[] content = cached == null ? file.get(block.firstChange()) : null;
-        return content == null ? cached : reader.apply(ByteBuffer.wrap(content));
+        ByteBuffer content = cached == null ? file.borrow(block.firstChange()) : null;
+        return content == null ? cached : reader.apply(content);
     }
 
     /** Returns the version that a published change wrote, or null if no block has it. */
@@ -225,7 +231,7 @@ final class Blocks {
             }
             BlockDirectory searched = directory;
             int block = searched.indexOfRevision(revision);
-            byte[] content = block < 0 ? null : content(searched.get(block), true);
+            byte[] content = block < 0 ? null : contentToSearch(searched.get(block), movesBefore);
             if (!movedSince(movesBefore)) {
                 if (block < 0) {
                     return 0;
@@ -236,6 +242,19 @@ final class Blocks {
                 return lastChange(content, revision);
             }
         }
+    }
+
+    /** What it keeps during a move is never used, because the caller then searches again with another count. */
+    private byte @Nullable [] contentToSearch(Block block, int movesBefore) {
+        Searched last = lastSearched;
+        if (last != null && last.block == block.firstChange() && last.moves == movesBefore) {
+            return last.content;
+        }
+        byte[] content = content(block, true);
+        if (content != null && content.length <= 2 * sizes.blockBytes()) {
+            lastSearched = new Searched(block.firstChange(), movesBefore, content);
+        }
+        return content;
     }
 
     /** The last change of the revisions before the one that a change belongs to. */
@@ -287,8 +306,8 @@ final class Blocks {
 
     /** Adds the newest version. Its change follows the previous one. */
     void append(StoredVersion stored) {
-        if (stored.size() >= sizes.blockBytes()) {
-            seal(); // so that a read of a small version does not load a large one
+        if (sizes.needsOwnBlock(stored.size())) {
+            seal();
         }
         open.append(stored);
         if (open.isFull()) {

@@ -1,5 +1,7 @@
 package dev.paxoskv.node.data.storage.versions;
 
+import dev.paxoskv.node.data.storage.versions.index.StoredVersion;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,11 @@ public final class CompactHeapFile extends HeapStateFile {
         @Override
         public byte @Nullable [] get(long block) {
             byte[] content = CompactHeapFile.this.get(block);
-            return content == null ? null : BlockHead.of(BlockFormat.decode(content));
+            if (content == null) {
+                return null;
+            }
+            List<StoredVersion> versions = BlockFormat.decode(content);
+            return BlockHead.of(versions, BlockFormat.valuesOf(versions));
         }
 
         @Override

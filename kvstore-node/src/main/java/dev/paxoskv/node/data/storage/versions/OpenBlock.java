@@ -31,7 +31,7 @@ final class OpenBlock {
     }
 
     boolean isFull() {
-        return count == sizes.blockVersions() || bytes >= sizes.blockBytes();
+        return sizes.isFull(count, bytes);
     }
 
     void append(StoredVersion stored) {

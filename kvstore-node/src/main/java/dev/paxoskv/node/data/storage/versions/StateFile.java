@@ -2,19 +2,26 @@ package dev.paxoskv.node.data.storage.versions;
 
 import dev.paxoskv.node.statemachine.store.DamagedStateException;
 import dev.paxoskv.node.statemachine.store.LazyBytes;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the blocks of a {@link VersionStore} by number, and small named entries. This is its interface to the disk. Nothing
  * is durable until the next checkpoint of the data directory.
  *
- * <p>One thread writes; {@link #get}, {@link #isVerified} and {@link #damaged} are thread-safe. All methods that use blocks
+ * <p>One thread writes; {@link #get}, {@link #borrow}, {@link #isVerified} and {@link #damaged} are thread-safe. All methods that use blocks
  * throw a {@link DamagedStateException} if they find damage.
  */
 public interface StateFile {
 
     /** Returns the content of a block, or null if there is none. Shared: do not modify it. */
     byte @Nullable [] get(long block);
+
+    /** The same, but the file caches nothing, and the thread's next use of the file may overwrite the content. */
+    default @Nullable ByteBuffer borrow(long block) {
+        byte[] content = get(block);
+        return content == null ? null : ByteBuffer.wrap(content);
+    }
 
     /** Whether all blocks that the file has returned are known to be intact, so that a reader can skip their checksums. */
     default boolean isVerified() {

@@ -2,9 +2,13 @@ package dev.paxoskv.node.data.storage.versions;
 
 import dev.paxoskv.node.data.storage.versions.index.KeyIndex;
 import dev.paxoskv.node.data.storage.versions.index.StoredVersion;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +18,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateWriter implements StateSink {
     private final StateFile file;
-    private final Blocks blocks;
+    private final BlockFile blocks;
+    private final BlockSizes sizes;
     private final VersionSorter sorter;
     private boolean inOrder;
     private long compactRevision = Long.MAX_VALUE;
     private byte @Nullable [] lastKey;
     private long lastChange;
     private long indexBytes;
+
+    // the next block
+    private final List<StoredVersion> versions = new ArrayList<>();
+    private final List<ByteBuffer> values = new ArrayList<>();
+    private int bytes;
 
     /**
      * Creates a writer. The first arguments are those of the store.
@@ -29,7 +39,8 @@ public final class StateWriter implements StateSink {
      */
     public StateWriter(StateFile file, StateFile heads, BlockSizes sizes, StateFile temporary) {
         this.file = file;
-        this.blocks = new Blocks(new BlockFile(file, heads), new BlockCache(() -> 0), sizes);
+        this.blocks = new BlockFile(file, heads);
+        this.sizes = sizes;
         this.sorter = new VersionSorter(temporary);
     }
 
@@ -41,15 +52,33 @@ public final class StateWriter implements StateSink {
 
     @Override
     public void add(byte[] key, Version version) {
+        count(key, version);
+        if (inOrder) {
+            append(key, version, ByteBuffer.wrap(version.value()));
+        } else {
+            sorter.add(key, version);
+        }
+    }
+
+    /** Copies each value only once, into its block, unless the versions must be sorted. */
+    @Override
+    public void addAll(List<BorrowedVersion> borrowed) {
+        if (!inOrder) {
+            StateSink.super.addAll(borrowed);
+            return;
+        }
+        for (BorrowedVersion each : borrowed) {
+            count(each.key(), each.numbers());
+            append(each.key(), each.numbers(), each.value());
+        }
+        endBlock();
+    }
+
+    private void count(byte[] key, Version version) {
         boolean hasPredecessor = version.modRevision() > compactRevision && version.version() != 1;
         boolean isKnown = hasPredecessor || Arrays.equals(key, lastKey);
         indexBytes += isKnown ? KeyIndex.CHANGE_BYTES : KeyIndex.bytesOf(1, key.length);
         lastKey = key;
-        if (inOrder) {
-            append(key, version);
-        } else {
-            sorter.add(key, version);
-        }
     }
 
     @Override
@@ -62,7 +91,7 @@ public final class StateWriter implements StateSink {
      * its first one.
      */
     public long indexBytes() {
-        return indexBytes + blocks.directory().bytes();
+        return indexBytes;
     }
 
     /**
@@ -73,14 +102,35 @@ public final class StateWriter implements StateSink {
     public void finish(IntConsumer beforeWrite) {
         sorter.moveTo((key, version) -> {
             beforeWrite.accept(key.length + version.value().length);
-            append(key, version);
+            append(key, version, ByteBuffer.wrap(version.value()));
         });
-        blocks.save();
+        endBlock();
         VersionStore.saveLastChange(file, lastChange);
     }
 
-    private void append(byte[] key, Version version) {
+    private void append(byte[] key, Version numbers, ByteBuffer value) {
+        int size = StoredVersion.NUMBERS_BYTES + key.length + value.remaining();
+        if (sizes.needsOwnBlock(size)) {
+            endBlock();
+        }
         lastChange++;
-        blocks.append(new StoredVersion(lastChange, key, version));
+        versions.add(new StoredVersion(lastChange, key, numbers));
+        values.add(value);
+        bytes += size;
+        if (sizes.isFull(versions.size(), bytes)) {
+            endBlock();
+        }
+    }
+
+    private void endBlock() {
+        if (versions.isEmpty()) {
+            return;
+        }
+        var _ = blocks.put(versions, values);
+        indexBytes += Block.WORDS * Long.BYTES;
+        versions.clear();
+        values.clear();
+        bytes = 0;
+        blocks.limitMemory();
     }
 }

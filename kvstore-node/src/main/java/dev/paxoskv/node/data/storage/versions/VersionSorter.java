@@ -2,6 +2,7 @@ package dev.paxoskv.node.data.storage.versions;
 
 import dev.paxoskv.node.data.storage.versions.index.StoredVersion;
 import dev.paxoskv.node.statemachine.store.Version;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -137,7 +138,7 @@ final class VersionSorter {
 
         private void load() {
             byte[] content = file.get(block);
-            if (content == null || !BlockFormat.isIntact(content)) {
+            if (content == null || !BlockFormat.isIntact(ByteBuffer.wrap(content))) {
                 throw file.damaged("temporary block " + block + " is damaged");
             }
             loaded.addAll(BlockFormat.decode(content));

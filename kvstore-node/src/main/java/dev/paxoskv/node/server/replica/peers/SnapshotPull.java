@@ -14,11 +14,14 @@ public interface SnapshotPull extends AutoCloseable {
      * Returns the next frame, unverified.
      *
      * @param patience the timeout
-     * @return the frame, which the next call may overwrite; null after the timeout
+     * @return the frame; null after the timeout
      * @throws SnapshotPullException if no more frames will arrive
      * @throws InterruptedException if the thread is interrupted
      */
     @Nullable ByteBuffer next(Duration patience) throws SnapshotPullException, InterruptedException;
+
+    /** Lets a later frame overwrite one that nobody reads any more. Thread-safe. */
+    default void recycle(ByteBuffer frame) {}
 
     /** Cancels the transfer. */
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.paxoskv.node.data.storage.versions.index.StoredVersion;
 import dev.paxoskv.node.statemachine.store.Version;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,7 +26,7 @@ class BlockFormatTest {
                 versions.add(new StoredVersion(change, bytes(), version()));
             }
             byte[] block = BlockFormat.encode(versions);
-            assertThat(BlockFormat.isIntact(block, 1, false)).isTrue();
+            assertThat(BlockFormat.isIntact(ByteBuffer.wrap(block), 1, false)).isTrue();
             assertThat(BlockFormat.count(block)).isEqualTo(versions.size());
             for (int i = 0; i < versions.size(); i++) {
                 StoredVersion decoded = BlockFormat.stored(block, i);

@@ -2,6 +2,7 @@ package dev.paxoskv.node.data.storage.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionCursor;
 import java.nio.ByteBuffer;
@@ -10,6 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StateWriterTest {
     private static final int VERSIONS = 4_000;
@@ -52,6 +55,38 @@ class StateWriterTest {
             assertThat(sorted.version()).isEqualTo(version(change));
         }
         assertThat(sorted.next()).isFalse();
+    }
+
+    /** The caller reuses the array of the values after each call. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsNoBorrowedValue(boolean inOrder) {
+        HeapStateFile file = new HeapStateFile();
+        StateWriter writer = new StateWriter(file, file.heads(), BlockSizes.DEFAULT, new HeapStateFile());
+        if (inOrder) {
+            writer.expectRevisionOrder(0);
+        }
+        ByteBuffer frame = ByteBuffer.allocate(10 << 20);
+        for (int first = 0; first < 500; first += 10) {
+            List<BorrowedVersion> versions = new ArrayList<>();
+            for (int change = first; change < first + 10; change++) {
+                Version whole = version(change);
+                Version numbers = new Version(
+                        whole.modRevision(), whole.subRevision(), whole.createRevision(), 1, 0, new byte[0]);
+                versions.add(
+                        new BorrowedVersion(key(change), numbers, frame.slice(frame.position(), whole.value().length)));
+                frame.put(whole.value());
+            }
+            writer.addAll(versions);
+            frame.put(0, new byte[frame.position()]).clear();
+        }
+        writer.finish(_ -> {});
+
+        VersionStore store = new VersionStore(file, file.heads(), 0, BlockSizes.DEFAULT, System::nanoTime);
+        store.publish(0);
+        for (int change = 0; change < 500; change++) {
+            assertThat(store.get(key(change))).isEqualTo(version(change));
+        }
     }
 
     @Test

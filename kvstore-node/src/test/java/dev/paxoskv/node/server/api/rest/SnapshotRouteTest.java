@@ -11,7 +11,7 @@ import dev.paxoskv.node.server.api.LocalKeyValueService;
 import dev.paxoskv.node.server.replica.request.RequestException;
 import dev.paxoskv.node.statemachine.command.Operation.Compact;
 import dev.paxoskv.node.statemachine.command.Operation.Put;
-import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
@@ -20,6 +20,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -49,8 +50,10 @@ class SnapshotRouteTest extends HttpTestBase {
         SnapshotFile.Verified verified =
                 SnapshotFile.read(new ByteArrayInputStream(answer.asByteArray()), new SnapshotSink() {
                     @Override
-                    public void version(byte[] key, Version version) {
-                        live.put(new String(key, UTF_8), new String(version.value(), UTF_8));
+                    public void versions(List<BorrowedVersion> versions) {
+                        versions.forEach(each -> live.put(
+                                new String(each.key(), UTF_8),
+                                new String(each.copy().value(), UTF_8)));
                     }
                 });
         assertThat(live).isEqualTo(Map.of("a", "three", "b", "two"));
