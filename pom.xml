@@ -81,7 +81,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <cel.version>0.16.0</cel.version>
+    <cel.version>0.15.0</cel.version>
     <!-- The classes of CEL need a newer runtime than Quarkus selects. Only the operator's tests use it. -->
     <cel.protobuf.version>4.37.1</cel.protobuf.version>
     <helm-java.version>0.0.21</helm-java.version>
