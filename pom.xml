@@ -44,7 +44,7 @@
     <!-- It follows Netty, whose internals it uses: this version is built with Netty 4.1.142. -->
     <vertx.version>4.5.38</vertx.version>
     <!-- CVE-2026-54513. -->
-    <jackson.version>2.21.10</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <!-- CVE-2026-8763. -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- CVE-2026-47244. Version 1.83 needs Netty 4.2, but Vert.x 4 uses 4.1. -->
