@@ -317,7 +317,7 @@ spec:
                 description: The revision of the store in the file.
                 type: string
               sha256:
-                description: "The SHA-256 checksum at the end of the file, in hex."
+                description: "The SHA-256 checksum inside the snapshot, in hex."
                 type: string
               sizeBytes:
                 description: The uncompressed size in bytes.

@@ -247,6 +247,12 @@ public final class ApplyCommand extends ClientCommand {
         if (Objects.equals(atomic, true) && !steps.fitsTransaction()) {
             throw PlanSteps.notAtomic("the plan exceeds the largest transaction of any cluster; omit --atomic");
         }
+        if (dryRun
+                && steps.oversized() > 0) { // the rehearsal, which knows the real limit, needs the permission to write
+            console.err()
+                    .println("warning: values of 1.5 MiB or more: " + steps.oversized()
+                            + "; apply fails unless the cluster has a raised max-request-bytes");
+        }
         if (steps.writes() > 1) {
             console.err()
                     .println(

@@ -138,7 +138,7 @@ final class ApplyReport implements PlanReport {
         ObjectNode json =
                 RevertReport.document("result").put("applied", written).put("left", left);
         rollback.forEach(json.putArray("rollback")::add);
-        lines.print(
+        lines.printResult(
                 "applied " + written + " keys" + (left == 0 ? "" : ", left " + left + " alone")
                         + rollback.stream()
                                 .map(command -> "\nto roll back, run: " + command)

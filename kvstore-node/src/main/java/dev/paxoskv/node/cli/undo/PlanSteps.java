@@ -24,6 +24,7 @@ final class PlanSteps {
     private final RequestSize transaction;
     private final boolean isDryRun;
     private PlanSize size = PlanSize.EMPTY;
+    private long oversized;
 
     /** @param transaction the largest plan that {@link #writeAtOnce} can execute */
     PlanSteps(RequestSize transaction, boolean isDryRun) {
@@ -38,6 +39,7 @@ final class PlanSteps {
         }
         Step step = difference.undo();
         size = size.plus(step);
+        oversized += PlanSize.EMPTY.plus(step).isOneTransaction() ? 0 : 1;
         if (isDryRun) {
             return;
         }
@@ -62,6 +64,11 @@ final class PlanSteps {
 
     long writes() {
         return size.steps();
+    }
+
+    /** The number of writes that even alone exceed the default limit of a request. */
+    long oversized() {
+        return oversized;
     }
 
     boolean fitsTransaction() {

@@ -93,9 +93,17 @@ record RevertReport(Console console, Output output, boolean isDryRun) implements
     }
 
     void result(long reverted, long left) {
-        print(
+        printResult(
                 "reverted " + reverted + " keys" + (left == 0 ? "" : ", left " + left + " alone"),
                 document("result").put("reverted", reverted).put("left", left));
+    }
+
+    /** If the output has failed, the user must still learn what was written, and how to take it back. */
+    void printResult(String text, ObjectNode json) {
+        print(text, json);
+        if (console.out().checkError()) {
+            console.err().println(text);
+        }
     }
 
     static ObjectNode document(String type) {

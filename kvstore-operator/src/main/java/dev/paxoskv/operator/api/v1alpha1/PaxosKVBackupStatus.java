@@ -18,7 +18,7 @@ public record PaxosKVBackupStatus(
 
         @JsonPropertyDescription("The uncompressed size in bytes.") @PrinterColumn(name = "Size") @Nullable Long sizeBytes,
 
-        @JsonPropertyDescription("The SHA-256 checksum at the end of the file, in hex.") @Nullable String sha256,
+        @JsonPropertyDescription("The SHA-256 checksum inside the snapshot, in hex.") @Nullable String sha256,
 
         @JsonPropertyDescription("The revision of the store in the file.") @PrinterColumn(name = "Revision") @Nullable String revision,
 

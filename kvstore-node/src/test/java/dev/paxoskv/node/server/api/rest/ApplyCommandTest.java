@@ -168,6 +168,18 @@ class ApplyCommandTest extends HttpTestBase {
     }
 
     @Test
+    void aDryRunWarnsOfAValueThatADefaultClusterRefuses() throws IOException {
+        Path source = Files.createDirectory(directory.resolve("source"));
+        String command = "apply " + source + " --prefix app --dry-run";
+
+        Files.write(source.resolve("large"), new byte[1_500_000]);
+        assertThat(exits(ExitCode.OK, command).errors()).doesNotContain("warning");
+
+        Files.write(source.resolve("large"), new byte[1_600_000]);
+        assertThat(exits(ExitCode.OK, command).errors()).contains("warning: values of 1.5 MiB or more: 1");
+    }
+
+    @Test
     void aLargePlanLeavesAndNeverUndoesTheWritesOfOthers() throws IOException {
         atRevision(2, () -> {
             put("app/k200", "theirs");
