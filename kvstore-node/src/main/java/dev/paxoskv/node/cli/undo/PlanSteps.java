@@ -39,7 +39,7 @@ final class PlanSteps {
         }
         Step step = difference.undo();
         size = size.plus(step);
-        oversized += PlanSize.EMPTY.plus(step).isOneTransaction() ? 0 : 1;
+        oversized += step.size() > RequestSize.DEFAULT.bytes() ? 1 : 0;
         if (isDryRun) {
             return;
         }
