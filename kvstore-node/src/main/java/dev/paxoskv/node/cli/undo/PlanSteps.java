@@ -39,7 +39,7 @@ final class PlanSteps {
         }
         Step step = difference.undo();
         size = size.plus(step);
-        oversized += step.size() > RequestSize.DEFAULT.bytes() ? 1 : 0;
+        oversized += PlanSize.EMPTY.plus(step).bytes() > RequestSize.DEFAULT.bytes() ? 1 : 0;
         if (isDryRun) {
             return;
         }
