@@ -154,10 +154,11 @@ public final class JournalScan {
                 deliver(batch, frame, segment, offset, sink);
                 lastChecksum = frame.checksum();
                 lastBatch = batch;
+                file.keep();
                 offset += BatchFrame.occupied(frame.length());
             }
             end = segment.base() + offset;
-            if (last && (end < mark || laterBatchProvesSynced(file, segment, offset))) {
+            if (last && (end < mark || laterBatchProvesSynced(opened, segment, offset))) {
                 throw damaged(segment, end, "a synced batch cannot be read");
             }
         }
@@ -199,16 +200,17 @@ public final class JournalScan {
     }
 
     /** Looks for a valid batch after an invalid one that proves that the invalid one had been synced. */
-    private static boolean laterBatchProvesSynced(PieceReader file, Segment segment, long badOffset)
-            throws IOException {
+    private static boolean laterBatchProvesSynced(Disk.File file, Segment segment, long badOffset) throws IOException {
         long bad = segment.base() + badOffset;
+        PieceReader windows = new PieceReader(file, segment.size(), PIECE_BYTES);
+        PieceReader batches = new PieceReader(file, segment.size(), 0);
         for (long from = badOffset; from < segment.size(); from += SEARCH_WINDOW_BYTES) {
             int length = (int) Math.min(SEARCH_WINDOW_BYTES + BatchFrame.HEADER_BYTES, segment.size() - from);
-            ByteBuffer window = file.read(from, length);
+            ByteBuffer window = windows.read(from, length);
             int candidates = Math.min(SEARCH_WINDOW_BYTES, length - BatchFrame.HEADER_BYTES + 1);
             for (int at = 0; at < candidates; at += BatchFrame.ALIGNMENT) {
                 if (BatchFrame.beginsAt(window, at, segment.base() + from + at)) {
-                    ByteBuffer batch = readBatch(file, segment, from + at, null);
+                    ByteBuffer batch = readBatch(batches, segment, from + at, null);
                     if (batch != null && BatchFrame.read(batch).synced() > bad) {
                         return true;
                     }
