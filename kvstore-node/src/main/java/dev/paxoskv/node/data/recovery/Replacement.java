@@ -68,7 +68,7 @@ final class Replacement {
         try {
             Created founded;
             Path building = held.beginReplacement();
-            try (NodeStorage fresh = engine.open(building, StorageOptions.defaults());
+            try (NodeStorage fresh = engine.open(building, StorageOptions.withoutLog());
                     ClusterCreator foundation = new ClusterCreator(fresh, founder, cluster, bump, continuation)) {
                 fresh.space().stopWaiting(); // on a full volume, the command must fail
                 founded = content.fill(foundation);

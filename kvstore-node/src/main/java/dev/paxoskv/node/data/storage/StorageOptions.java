@@ -32,6 +32,11 @@ public record StorageOptions(
                 16 << 20, (int) (MemoryPlan.ofProcess().defaultCacheBytes() >> 20), StorageListener.NONE);
     }
 
+    /** The same for a directory that gets no log entries, so that filling large segments would only take time. */
+    public static StorageOptions withoutLog() {
+        return new StorageOptions(MIN_SEGMENT_BYTES, defaults().cacheMegabytes(), StorageListener.NONE);
+    }
+
     /** Creates options for a directory that must be empty at first. */
     public StorageOptions(
             int segmentBytes,

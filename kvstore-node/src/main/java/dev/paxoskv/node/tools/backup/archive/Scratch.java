@@ -6,7 +6,6 @@ import dev.paxoskv.node.data.storage.NodeStorage;
 import dev.paxoskv.node.data.storage.StateInstall;
 import dev.paxoskv.node.data.storage.StorageEngines;
 import dev.paxoskv.node.data.storage.StorageException;
-import dev.paxoskv.node.data.storage.StorageListener;
 import dev.paxoskv.node.data.storage.StorageOptions;
 import dev.paxoskv.node.statemachine.command.Limits;
 import java.io.IOException;
@@ -21,10 +20,6 @@ import java.util.stream.Stream;
  * written, the failure is a {@link LocationException}.
  */
 final class Scratch implements AutoCloseable {
-    /** The journal is not used. */
-    private static final StorageOptions OPTIONS = new StorageOptions(
-            StorageOptions.MIN_SEGMENT_BYTES, StorageOptions.defaults().cacheMegabytes(), StorageListener.NONE);
-
     private final Path parent;
     private final Path directory;
     private final NodeStorage storage;
@@ -51,7 +46,8 @@ final class Scratch implements AutoCloseable {
             throw LocationException.ofWorkDirectory(parent, e);
         }
         try {
-            NodeStorage storage = StorageEngines.named(StorageEngines.DEFAULT).open(directory, OPTIONS);
+            NodeStorage storage =
+                    StorageEngines.named(StorageEngines.DEFAULT).open(directory, StorageOptions.withoutLog());
             storage.space().stopWaiting(); // on a full volume, the command must fail
             return new Scratch(parent, directory, storage);
         } catch (RuntimeException e) {
