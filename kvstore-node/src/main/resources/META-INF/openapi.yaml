@@ -3508,7 +3508,7 @@ paths:
       parameters:
         - name: max_format
           in: query
-          description: The newest format that the client can read. Snapshots have format 2, so a lower value is rejected.
+          description: The newest format that the client can read. The default is 2, format 3 restores faster, and 1 is rejected.
           schema:
             type: integer
         - name: rescue

@@ -5,8 +5,10 @@ import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.FormatOption;
 import dev.paxoskv.node.cli.common.StopRequest;
 import dev.paxoskv.node.cli.usage.Quantities;
+import dev.paxoskv.node.data.snapshot.SnapshotFormat;
 import dev.paxoskv.node.platform.input.ConfigException;
 import dev.paxoskv.node.platform.network.Address;
 import dev.paxoskv.node.tools.backup.ArchiverEndpoint;
@@ -83,10 +85,11 @@ final class ArchiveRunCommand implements Callable<Integer> {
                             + " disaster loses more (default: 1s).")
     private Duration syncInterval = SECOND;
 
-    @Option(
-            names = "--no-compress",
-            description = "Do not compress new files with gzip. Release 0.5 reads only such an archive.")
+    @Option(names = "--no-compress", description = "Do not compress new files with gzip. Release 0.5 needs this.")
     private boolean uncompressed;
+
+    @Mixin
+    private FormatOption format = new FormatOption();
 
     @Option(
             names = "--metrics-addr",
@@ -112,6 +115,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
                 checked("--snapshot-interval", snapshotInterval),
                 location instanceof ArchiveLocation.InBucket,
                 !uncompressed);
+        SnapshotFormat newest = format.format();
         if (syncInterval.compareTo(SECOND) < 0 || syncInterval.compareTo(LONGEST_SYNC) > 0) {
             throw new CommandFailure(ExitCode.USAGE, "--sync-interval must be from 1s to 30s");
         }
@@ -120,7 +124,7 @@ final class ArchiveRunCommand implements Callable<Integer> {
         try (StopRequest _ = StopRequest.handle(() -> System.exit(ExitCode.OK));
                 ArchiveStore store =
                         Objects.requireNonNull(location, "picocli sets it").openToWrite(encryption.keysToWrite());
-                RestSource source = new RestSource(endpoints, System::nanoTime);
+                RestSource source = new RestSource(endpoints, newest, System::nanoTime);
                 ArchiverTasks tasks = new ArchiverTasks(console.err())) {
             console.err()
                     .println("new files of the archive are "

@@ -1,10 +1,13 @@
 package dev.paxoskv.node.cli.snapshot;
 
+import dev.paxoskv.client.internal.http.Call;
+import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.node.cli.client.ClientCommand;
 import dev.paxoskv.node.cli.common.CommandFailure;
 import dev.paxoskv.node.cli.common.Console;
 import dev.paxoskv.node.cli.common.EncryptionOption;
 import dev.paxoskv.node.cli.common.ExitCode;
+import dev.paxoskv.node.cli.common.FormatOption;
 import dev.paxoskv.node.cli.common.Output;
 import dev.paxoskv.node.cli.common.OutputFile;
 import dev.paxoskv.node.data.snapshot.SnapshotException;
@@ -87,6 +90,9 @@ public final class SnapshotSaveCommand extends ClientCommand {
     private @Nullable OutputFile resultFile;
 
     @Mixin
+    private FormatOption format = new FormatOption();
+
+    @Mixin
     private EncryptionOption encryption = new EncryptionOption();
 
     @Mixin
@@ -119,10 +125,11 @@ public final class SnapshotSaveCommand extends ClientCommand {
     }
 
     private SnapshotFile.Verified save(SnapshotLocation target) throws IOException {
+        Call call = StoreCalls.snapshot(format.format().number(), rescue);
         try (SnapshotOutput out = target.write(parents, !uncompressed, encryption.keysToWrite())) {
             Supplier<SnapshotSink> progress = () -> new SnapshotProgress(console, SnapshotSink.NONE);
             SnapshotFile.Verified saved =
-                    new SnapshotDownload(endpoints, out, console.err()::println, progress, rescue).run();
+                    new SnapshotDownload(endpoints, out, console.err()::println, progress, call).run();
             requireFree(target);
             out.complete(verify ? written -> requireSame(target, written, saved) : null);
             return saved;

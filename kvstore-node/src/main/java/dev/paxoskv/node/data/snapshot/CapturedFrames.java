@@ -77,7 +77,7 @@ public final class CapturedFrames implements FrameSource {
         return switch (position.section()) {
             case HEADER -> headerFrame(position);
             case LIVE, HISTORY -> throw new SnapshotException("the position belongs to a snapshot of format 1");
-            case CHANGES -> changes(position);
+            case CHANGES, BLOCKS -> changes(position);
             case SESSIONS -> sessions(position);
             case TRAILER -> trailer(position);
             case END -> throw new SnapshotException("there are no frames after the last one");
@@ -86,8 +86,9 @@ public final class CapturedFrames implements FrameSource {
 
     private Frame headerFrame(FramePosition position) {
         FrameOutput out = new FrameOutput();
-        HeaderCodec.write(out, header);
-        return new Frame(out.wrap(0, position), position.thenNextSection(header.format()));
+        SnapshotFormat format = SnapshotFormat.forReader(position.number());
+        HeaderCodec.write(out, header, format);
+        return new Frame(out.wrap(0, position), position.thenNextSection(format));
     }
 
     private Frame changes(FramePosition position) {
@@ -104,7 +105,11 @@ public final class CapturedFrames implements FrameSource {
                 keepCursor(next, cursor);
                 return frame(position, next, count, entries);
             }
-            if (cursor.isCompacted()) {
+            byte[] block = position.section() == Section.BLOCKS ? cursor.takeBlock() : null;
+            if (block != null) {
+                entries.putBlock(block);
+                count++;
+            } else if (cursor.isCompacted()) {
                 skipped++;
                 skippedBytes += cursor.info().valueBytes();
             } else {

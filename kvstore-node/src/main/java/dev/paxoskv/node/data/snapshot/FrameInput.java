@@ -1,5 +1,6 @@
 package dev.paxoskv.node.data.snapshot;
 
+import dev.paxoskv.node.data.storage.versions.ReceivedBlock;
 import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.Version;
 import java.nio.BufferUnderflowException;
@@ -58,6 +59,20 @@ final class FrameInput {
                 getBytes(),
                 new Version(getLong(), getInt(), getLong(), getLong(), getLong(), NO_VALUE),
                 getSlice(getInt()));
+    }
+
+    /** Returns whether the next entry is a block, and not a single version. */
+    boolean isAtBlock() {
+        return in.hasRemaining() && in.get(in.position()) < 0;
+    }
+
+    ReceivedBlock getBlock() {
+        ByteBuffer bytes = getSlice(-getInt());
+        try {
+            return ReceivedBlock.of(bytes);
+        } catch (IllegalArgumentException invalid) {
+            throw FrameCodec.damaged(index, "a block with " + invalid.getMessage());
+        }
     }
 
     int remaining() {

@@ -62,6 +62,11 @@ final class FrameOutput {
         return putBytes(value.array(), value.arrayOffset() + value.position(), value.remaining());
     }
 
+    /** Writes a stored block. Its length is negative, which tells it from the key of a version. */
+    FrameOutput putBlock(byte[] block) {
+        return putInt(-block.length).putBytes(block, 0, block.length);
+    }
+
     FrameOutput putAll(FrameOutput other) {
         endSlice();
         other.endSlice();

@@ -12,8 +12,8 @@ import java.util.Arrays;
  */
 public final class FramePosition {
 
-    /** The first frame. */
-    public static final FramePosition START = new FramePosition(0, Section.HEADER, new byte[0], 0);
+    /** The first frame, for a reader of this version. */
+    public static final FramePosition START = startFor(SnapshotFormat.NEWEST);
 
     private static final int FIXED_BYTES = 2 * Long.BYTES + 1;
 
@@ -29,13 +29,19 @@ public final class FramePosition {
      * @param section the section of the frame
      * @param key for versions by key, the key with which it starts; in the changes, the sub-revision; in the session table,
      *     the part of the authors that the frame before it carries
-     * @param number in the history and the changes, the revision with which it starts; in the session table, the byte
+     * @param number in the history and the changes, the revision with which it starts; in the session table, the byte;
+     *     at the start, the newest format of the reader, or 0
      */
     FramePosition(long index, Section section, byte[] key, long number) {
         this.index = index;
         this.section = section;
         this.key = key;
         this.number = number;
+    }
+
+    /** Returns the position of the first frame for a reader that knows no newer format than this one. */
+    public static FramePosition startFor(SnapshotFormat newest) {
+        return new FramePosition(0, Section.HEADER, new byte[0], newest.number());
     }
 
     /** The number of frames before this position. */

@@ -15,9 +15,9 @@ final class HeaderCodec {
 
     private HeaderCodec() {}
 
-    static void write(FrameOutput out, SnapshotHeader header) {
+    static void write(FrameOutput out, SnapshotHeader header, SnapshotFormat format) {
         out.putBytes(MAGIC, 0, MAGIC.length)
-                .putInt(header.format().number())
+                .putInt(format.number())
                 .putLong(header.capture())
                 .putBytes(header.genesis().encoded())
                 .putLong(header.slot())

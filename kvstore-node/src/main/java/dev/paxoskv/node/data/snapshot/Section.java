@@ -7,6 +7,8 @@ enum Section {
     HISTORY(3),
     /** Instead of the two before it: {@link SnapshotFormat#BY_REVISION}. */
     CHANGES(7),
+    /** Instead of the one before it: {@link SnapshotFormat#BLOCKS}. */
+    BLOCKS(8),
     SESSIONS(4),
     TRAILER(5),
     /** After the last frame. */

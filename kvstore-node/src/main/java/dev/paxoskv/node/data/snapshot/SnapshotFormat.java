@@ -1,20 +1,27 @@
 package dev.paxoskv.node.data.snapshot;
 
-/** The order in which a snapshot lists its versions. Readers accept all formats. */
+/** How a snapshot lists its versions. Readers accept all formats. */
 public enum SnapshotFormat {
     /** The current versions by key, then the history by key. Only stored snapshots have it. */
     BY_KEY(1),
 
     /** All versions by revision, as they are stored. The source reads each block once, and the receiver does not sort. */
-    BY_REVISION(2);
+    BY_REVISION(2),
 
-    /** The format that a node writes. */
-    public static final SnapshotFormat NEWEST = BY_REVISION;
+    /** The same order, but a block without compacted versions is one entry, which is neither decoded nor encoded again. */
+    BLOCKS(3);
+
+    public static final SnapshotFormat NEWEST = BLOCKS;
 
     private final int number;
 
     SnapshotFormat(int number) {
         this.number = number;
+    }
+
+    /** Returns the format to write for a reader that knows those up to a number; 0 if the reader has named none. */
+    public static SnapshotFormat forReader(long newest) {
+        return newest >= BLOCKS.number ? BLOCKS : BY_REVISION;
     }
 
     /** The number of the format in the header. */
@@ -41,9 +48,14 @@ public enum SnapshotFormat {
     /** Returns the section that follows another one. */
     Section after(Section section) {
         return switch (section) {
-            case HEADER -> this == BY_KEY ? Section.LIVE : Section.CHANGES;
+            case HEADER ->
+                switch (this) {
+                    case BY_KEY -> Section.LIVE;
+                    case BY_REVISION -> Section.CHANGES;
+                    case BLOCKS -> Section.BLOCKS;
+                };
             case LIVE -> Section.HISTORY;
-            case HISTORY, CHANGES -> Section.SESSIONS;
+            case HISTORY, CHANGES, BLOCKS -> Section.SESSIONS;
             case SESSIONS -> Section.TRAILER;
             case TRAILER, END -> Section.END;
         };

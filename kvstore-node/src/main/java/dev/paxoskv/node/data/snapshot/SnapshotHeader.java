@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /**
  * The first frame of a snapshot, which describes it.
  *
- * @param format the order of the versions
+ * @param format how the versions are listed; a source uses an older format for a reader that needs it
  * @param capture identifies the capture; frames of different captures never match, not even for the same slot
  * @param genesis the genesis of the cluster
  * @param configurations the configuration commands up to {@code slot}, by slot, without the genesis

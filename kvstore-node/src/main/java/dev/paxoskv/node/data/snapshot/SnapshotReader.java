@@ -1,8 +1,8 @@
 package dev.paxoskv.node.data.snapshot;
 
+import dev.paxoskv.node.data.storage.versions.ReceivedBlock;
 import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.Keys;
-import dev.paxoskv.node.statemachine.store.Version;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class SnapshotReader {
                 FrameCodec.unwrap(capture, position.index(), position.section(), frame), position.index());
         position = switch (position.section()) {
             case HEADER -> begin(in);
-            case LIVE, HISTORY, CHANGES -> entries(in);
+            case LIVE, HISTORY, CHANGES, BLOCKS -> entries(in);
             case SESSIONS -> sessions(in);
             case TRAILER -> end(in);
             case END -> throw new SnapshotException("a frame after the last one");
@@ -96,39 +96,67 @@ public final class SnapshotReader {
 
     private FramePosition entries(FrameInput in) {
         FramePosition next = next(in);
-        boolean isLive = position.section() == Section.LIVE;
-        List<BorrowedVersion> versions = new ArrayList<>();
-        for (int left = in.getInt(); left > 0; left--) {
-            BorrowedVersion version = in.getVersion();
-            requireOrder(version.key(), version.numbers());
-            versions.add(version);
+        List<List<BorrowedVersion>> groups = new ArrayList<>();
+        for (int left = in.getInt(); left > 0; ) {
+            if (isAtBlock(in)) {
+                groups.add(block(in));
+                left--;
+            } else {
+                groups.add(singleVersions(in, left));
+                left -= groups.getLast().size();
+            }
         }
         in.requireEnd();
-        live += isLive ? versions.size() : 0;
-        entries += versions.size();
-        sink.versions(versions);
+        for (List<BorrowedVersion> versions : groups) {
+            live += position.section() == Section.LIVE ? versions.size() : 0;
+            entries += versions.size();
+            sink.versions(versions);
+        }
         if (next.section() != position.section()) {
             lastKey = null;
         }
         return next;
     }
 
-    private void requireOrder(byte[] key, Version version) {
-        long revision = version.modRevision();
-        boolean inOrder = position.section() == Section.CHANGES
-                ? followsInRevisionOrder(version)
-                : followsInKeyOrder(key, revision);
-        if (!inOrder || revision > header().revision()) {
-            throw FrameCodec.damaged(position.index(), "entries out of order");
-        }
-        lastKey = key;
-        lastRevision = revision;
-        lastSubRevision = version.subRevision();
+    private boolean isAtBlock(FrameInput in) {
+        return position.section() == Section.BLOCKS && in.isAtBlock();
     }
 
-    private boolean followsInRevisionOrder(Version version) {
-        long revision = version.modRevision();
-        return revision > lastRevision || (revision == lastRevision && version.subRevision() > lastSubRevision);
+    private ReceivedBlock block(FrameInput in) {
+        ReceivedBlock block = in.getBlock();
+        for (int i = 0; i < block.size(); i++) {
+            requireRevisionOrder(block.modRevision(i), block.subRevision(i));
+        }
+        return block;
+    }
+
+    /** Reads up to the next block. */
+    private List<BorrowedVersion> singleVersions(FrameInput in, int most) {
+        List<BorrowedVersion> versions = new ArrayList<>();
+        while (versions.size() < most && !isAtBlock(in)) {
+            BorrowedVersion version = in.getVersion();
+            long revision = version.numbers().modRevision();
+            if (header().format() == SnapshotFormat.BY_KEY) {
+                requireOrder(followsInKeyOrder(version.key(), revision), revision);
+                lastKey = version.key();
+            } else {
+                requireRevisionOrder(revision, version.numbers().subRevision());
+            }
+            versions.add(version);
+        }
+        return versions;
+    }
+
+    private void requireRevisionOrder(long revision, int subRevision) {
+        requireOrder(revision > lastRevision || (revision == lastRevision && subRevision > lastSubRevision), revision);
+        lastSubRevision = subRevision;
+    }
+
+    private void requireOrder(boolean follows, long revision) {
+        if (!follows || revision > header().revision()) {
+            throw FrameCodec.damaged(position.index(), "entries out of order");
+        }
+        lastRevision = revision;
     }
 
     private boolean followsInKeyOrder(byte[] key, long revision) {

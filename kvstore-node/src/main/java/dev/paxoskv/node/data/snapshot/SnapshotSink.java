@@ -17,8 +17,8 @@ public interface SnapshotSink {
     default void begin(SnapshotHeader header) {}
 
     /**
-     * The versions and tombstones of a frame, in the order of the {@linkplain SnapshotHeader#format format}. Their values are
-     * parts of the frame.
+     * The next versions and tombstones, in the order of the {@linkplain SnapshotHeader#format format}. Their values are
+     * parts of their frame.
      */
     default void versions(List<BorrowedVersion> versions) {}
 

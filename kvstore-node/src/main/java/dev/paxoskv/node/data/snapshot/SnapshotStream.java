@@ -15,7 +15,7 @@ public final class SnapshotStream {
 
     private final FrameSource source;
     private final MessageDigest digest = Sha256.begin();
-    private FramePosition position = FramePosition.START;
+    private FramePosition position;
     private long bytes;
     private boolean ended;
 
@@ -25,7 +25,13 @@ public final class SnapshotStream {
      * @param source the snapshot; the caller closes it
      */
     public SnapshotStream(FrameSource source) {
+        this(source, SnapshotFormat.NEWEST);
+    }
+
+    /** The same for a reader that knows no newer format than this one, which is at least format 2. */
+    public SnapshotStream(FrameSource source, SnapshotFormat newest) {
         this.source = source;
+        position = FramePosition.startFor(newest);
     }
 
     /** Returns the next part, at most {@link Frame#MAX_BYTES}; null at the end. */

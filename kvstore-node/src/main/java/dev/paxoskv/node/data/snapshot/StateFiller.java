@@ -49,7 +49,7 @@ public final class StateFiller implements SnapshotSink {
                             + " Use the version of PaxosKV that wrote it");
         }
         header = begun;
-        if (begun.format() == SnapshotFormat.BY_REVISION) {
+        if (begun.format() != SnapshotFormat.BY_KEY) {
             sink.expectRevisionOrder(begun.compactRevision());
         }
     }

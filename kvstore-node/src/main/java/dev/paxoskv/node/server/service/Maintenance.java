@@ -1,6 +1,7 @@
 package dev.paxoskv.node.server.service;
 
 import dev.paxoskv.node.data.snapshot.Rope;
+import dev.paxoskv.node.data.snapshot.SnapshotFormat;
 import dev.paxoskv.node.data.snapshot.SnapshotStream;
 import dev.paxoskv.node.paxos.model.ClusterId;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -96,27 +97,27 @@ public final class Maintenance {
         return access.write(request, new Compact(revision), Reply.class).thenApply(Reply::revision);
     }
 
-    /** Takes a linearizable snapshot. */
-    public CompletableFuture<Snapshot> snapshot(RequestContext request) {
-        return access.administer(request, "read a snapshot").thenCompose(_ -> capture(request));
+    /** Takes a linearizable snapshot, whose format is not newer than the given one. */
+    public CompletableFuture<Snapshot> snapshot(RequestContext request, SnapshotFormat newest) {
+        return access.administer(request, "read a snapshot").thenCompose(_ -> capture(request, newest));
     }
 
     /**
      * The same, but a node whose files are missing returns its last state, and decides with the users of that state. A regular
      * backup must not get it, because the other members may have gone on.
      */
-    public CompletableFuture<Snapshot> rescue(RequestContext request) {
+    public CompletableFuture<Snapshot> rescue(RequestContext request, SnapshotFormat newest) {
         if (!access.node().lacksFiles()) {
-            return snapshot(request);
+            return snapshot(request, newest);
         }
         request.audit().administers("rescue a snapshot");
         access.rights(request).requireAdministrator();
-        return capture(request);
+        return capture(request, newest);
     }
 
-    private CompletableFuture<Snapshot> capture(RequestContext request) {
+    private CompletableFuture<Snapshot> capture(RequestContext request, SnapshotFormat newest) {
         return request.await(snapshots.snapshot()).thenApply(handle -> {
-            SnapshotStream stream = new SnapshotStream(handle);
+            SnapshotStream stream = new SnapshotStream(handle, newest);
             long expectedBytes = usedBytes(access.node().status());
             return new Snapshot(
                     handle.header().genesis().cluster(),

@@ -6,6 +6,7 @@ import dev.paxoskv.node.data.snapshot.Frame;
 import dev.paxoskv.node.data.snapshot.FramePosition;
 import dev.paxoskv.node.data.snapshot.FrameSource;
 import dev.paxoskv.node.data.snapshot.SnapshotException;
+import dev.paxoskv.node.data.snapshot.SnapshotFormat;
 import dev.paxoskv.node.paxos.model.MemberId;
 import dev.paxoskv.node.server.replica.peers.SnapshotServer;
 import dev.paxoskv.node.server.replica.peers.SnapshotServer.SnapshotUnavailableException;
@@ -88,7 +89,7 @@ final class SnapshotStreams {
 
     private static FramePosition position(SnapshotRequest request) {
         return request.getPosition().isEmpty()
-                ? FramePosition.START
+                ? FramePosition.startFor(SnapshotFormat.BY_REVISION)
                 : FramePosition.decode(request.getPosition().toByteArray());
     }
 

@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  * given have been replaced. {@link #remindMembers} is for a third thread.
  */
 public final class RestSource implements ArchiveSource, AutoCloseable {
-    private static final Call SNAPSHOT = StoreCalls.snapshot(SnapshotFormat.NEWEST.number());
     private static final int MOST_ANSWER_BYTES = 64 << 20;
     private static final int LONGEST_ERROR = 400;
     private static final int NOTABLE_FAILURES = 10;
@@ -55,6 +54,7 @@ public final class RestSource implements ArchiveSource, AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final ClusterAccess access;
+    private final Call snapshot;
     private final LongSupplier nanoTime;
     private final List<URI> given;
     private final Map<URI, Integer> failedReminders = new HashMap<>();
@@ -67,7 +67,8 @@ public final class RestSource implements ArchiveSource, AutoCloseable {
     private int snapshots;
     private @Nullable Long lackingSince;
 
-    public RestSource(ClusterAccess access, LongSupplier nanoTime) {
+    public RestSource(ClusterAccess access, SnapshotFormat newest, LongSupplier nanoTime) {
+        snapshot = StoreCalls.snapshot(newest.number());
         this.nanoTime = nanoTime;
         this.access = access;
         given = access.addresses();
@@ -203,7 +204,7 @@ public final class RestSource implements ArchiveSource, AutoCloseable {
         Http http = access.http();
         for (URI endpoint : endpoints) {
             try {
-                return new FilterInputStream(send(http, endpoint, SNAPSHOT).body()) {
+                return new FilterInputStream(send(http, endpoint, snapshot).body()) {
                     @Override
                     public void close() {
                         http.close();

@@ -5,11 +5,9 @@ import dev.paxoskv.client.internal.http.Call;
 import dev.paxoskv.client.internal.http.Http;
 import dev.paxoskv.client.internal.http.HttpReply;
 import dev.paxoskv.client.internal.http.Problem;
-import dev.paxoskv.client.internal.http.StoreCalls;
 import dev.paxoskv.client.internal.retry.RetryPolicy;
 import dev.paxoskv.node.data.snapshot.SnapshotException;
 import dev.paxoskv.node.data.snapshot.SnapshotFile;
-import dev.paxoskv.node.data.snapshot.SnapshotFormat;
 import dev.paxoskv.node.data.snapshot.SnapshotSink;
 import dev.paxoskv.node.platform.input.Causes;
 import dev.paxoskv.node.platform.input.Sizes;
@@ -45,7 +43,7 @@ public final class SnapshotDownload {
     private final SnapshotOutput out;
     private final Consumer<String> progress;
     private final Supplier<SnapshotSink> sinks;
-    private final boolean rescue;
+    private final Call call;
     private boolean connectionBroke;
 
     /** Each transfer passes its content to a new sink, which can show how far it is. */
@@ -54,8 +52,8 @@ public final class SnapshotDownload {
             SnapshotOutput out,
             Consumer<String> progress,
             Supplier<SnapshotSink> sinks,
-            boolean rescue) {
-        this.rescue = rescue;
+            Call call) {
+        this.call = call;
         this.endpoints = endpoints;
         this.out = out;
         this.progress = progress;
@@ -123,7 +121,6 @@ public final class SnapshotDownload {
 
     private HttpReply send(Http http, URI endpoint) throws Broken {
         try {
-            Call call = StoreCalls.snapshot(SnapshotFormat.NEWEST.number(), rescue);
             return http.send(endpoint, call.method(), call.target(), call.body(), call.headers());
         } catch (ConnectException _) {
             throw new Broken("cannot connect; check that the node is running");

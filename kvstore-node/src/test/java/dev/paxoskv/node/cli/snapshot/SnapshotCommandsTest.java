@@ -91,7 +91,7 @@ class SnapshotCommandsTest {
         assertThat(run.text()).contains(CLUSTER).contains("2001");
         assertThat(run.errors()).as("progress without a terminal").isEmpty();
         assertThat(names()).containsExactly("backup");
-        assertThat(node.requests()).containsExactly("GET /api/v1/admin/snapshot?max_format=2");
+        assertThat(node.requests()).containsExactly("GET /api/v1/admin/snapshot?max_format=3");
     }
 
     @Test

@@ -155,7 +155,7 @@ class FrameWorkTest {
 
         List<ByteBuffer> slices = new ArrayList<>();
         try (CapturedFrames source = framesOf(capture())) {
-            SnapshotStream stream = new SnapshotStream(source);
+            SnapshotStream stream = new SnapshotStream(source, SnapshotFormat.BY_REVISION);
             for (Rope part = stream.next(); part != null; part = stream.next()) {
                 slices.addAll(part.slices());
             }

@@ -114,10 +114,13 @@ final class Sample {
 
     /** Returns a snapshot of the current state. */
     CapturedFrames capture() {
+        return capture(machine, random.nextLong());
+    }
+
+    static CapturedFrames capture(StateMachine machine, long id) {
         var state = machine.capture();
         var configurations = new TreeMap<>(CONFIGURATIONS.headMap(state.appliedSlot() + 1));
-        SnapshotHeader header =
-                SnapshotHeader.of(state, GENESIS, configurations, Limits.DEFAULT, random.nextLong(), 1_000);
+        SnapshotHeader header = SnapshotHeader.of(state, GENESIS, configurations, Limits.DEFAULT, id, 1_000);
         return new CapturedFrames(state, header);
     }
 }

@@ -1,7 +1,9 @@
 package dev.paxoskv.node.data.snapshot;
 
+import dev.paxoskv.node.data.storage.versions.BlockSizes;
+import dev.paxoskv.node.data.storage.versions.HeapStateFile;
+import dev.paxoskv.node.data.storage.versions.VersionStore;
 import dev.paxoskv.node.fuzzing.FuzzTarget;
-import dev.paxoskv.node.statemachine.memory.MemoryStateStore;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -16,7 +18,7 @@ public final class SnapshotTargets {
 
     /** Returns all targets. */
     public static List<FuzzTarget> all() {
-        Sample sample = new Sample(new MemoryStateStore(), 1, 10, 30).run(60);
+        Sample sample = new Sample(smallBlocks(), 1, 10, 30).run(60);
         List<byte[]> files = List.of(Snapshots.ofFormat1("small"), Snapshots.file(sample.capture()));
         return List.of(
                 new FuzzTarget(
@@ -32,6 +34,11 @@ public final class SnapshotTargets {
                                 new FramePosition(3, Section.LIVE, new byte[] {1}, 9).encoded()),
                         Set.of(SnapshotException.class),
                         FramePosition::decode));
+    }
+
+    private static VersionStore smallBlocks() {
+        HeapStateFile file = new HeapStateFile();
+        return new VersionStore(file, file.heads(), 0, new BlockSizes(256, 4, 2), System::nanoTime);
     }
 
     /** Reads the frames with corrected checksums. */

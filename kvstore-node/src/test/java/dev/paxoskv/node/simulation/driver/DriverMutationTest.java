@@ -95,6 +95,13 @@ class DriverMutationTest {
                         new Patch("data/storage/versions/Compaction.java", "cleaned.add(each.key());", ""),
                         1),
                 new Defect(
+                        "a received block replaces an earlier one",
+                        new Patch(
+                                "data/storage/versions/ReceivedBlock.java",
+                                "BlockFormat.renumber(copy, firstChange);",
+                                "BlockFormat.renumber(copy, 1);"),
+                        1),
+                new Defect(
                         "a snapshot does not give the applier its configurations",
                         new Patch(
                                 "server/replica/ApplyLoop.java",

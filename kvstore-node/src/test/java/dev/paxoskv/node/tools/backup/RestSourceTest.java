@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.paxoskv.node.cli.client.EndpointOptions;
 import dev.paxoskv.node.data.codec.LogPage;
+import dev.paxoskv.node.data.snapshot.SnapshotFormat;
 import dev.paxoskv.node.main.FakeNode;
 import dev.paxoskv.node.tools.backup.archive.ArchiveException;
 import java.io.IOException;
@@ -26,7 +27,9 @@ class RestSourceTest {
 
     RestSourceTest() throws IOException {
         source = new RestSource(
-                CommandLine.populateCommand(new EndpointOptions(), "--endpoints", first.url()), () -> nanos);
+                CommandLine.populateCommand(new EndpointOptions(), "--endpoints", first.url()),
+                SnapshotFormat.NEWEST,
+                () -> nanos);
     }
 
     @BeforeEach

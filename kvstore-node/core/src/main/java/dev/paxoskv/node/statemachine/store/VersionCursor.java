@@ -1,6 +1,7 @@
 package dev.paxoskv.node.statemachine.store;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** A cursor over versions. It is before the first version until {@link #next()} returns true. Not thread-safe. */
 public interface VersionCursor {
@@ -61,6 +62,14 @@ public interface VersionCursor {
      */
     default boolean isCompacted() {
         return false;
+    }
+
+    /**
+     * If the current version is the first of a stored block, and the cursor would show the whole block, returns its bytes and
+     * moves to its last version. Otherwise returns null. A block with compacted versions is never returned. Do not modify it.
+     */
+    default byte @Nullable [] takeBlock() {
+        return null;
     }
 
     /** Copies the value into an array, for a long scan: what it reads need not enter a cache. */

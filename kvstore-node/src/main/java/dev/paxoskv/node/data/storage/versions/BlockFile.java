@@ -76,16 +76,16 @@ final class BlockFile {
 
     /** Adds or replaces the block of these versions. Returns its size. */
     int put(List<StoredVersion> versions) {
-        return put(versions, BlockFormat.valuesOf(versions));
+        byte[] content = BlockFormat.encode(versions);
+        put(content);
+        return content.length;
     }
 
-    /** The same with other values in place of those of the versions. */
-    int put(List<StoredVersion> versions, List<ByteBuffer> values) {
-        long block = versions.getFirst().change();
-        byte[] content = BlockFormat.encode(versions, values);
+    /** Adds or replaces a block. The file keeps the array. */
+    void put(byte[] content) {
+        long block = BlockFormat.change(content, 0);
         blocks.put(block, content);
-        heads.put(block, BlockHead.of(versions, values));
-        return content.length;
+        heads.put(block, BlockHead.of(content));
     }
 
     void remove(long block) {

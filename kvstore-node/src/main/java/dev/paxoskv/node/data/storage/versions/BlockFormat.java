@@ -42,13 +42,9 @@ public final class BlockFormat {
 
     /** Encodes versions, which must be in ascending order of their changes and {@linkplain #fits fit} into a block. */
     static byte[] encode(List<StoredVersion> versions) {
-        return encode(versions, valuesOf(versions));
-    }
-
-    static List<ByteBuffer> valuesOf(List<StoredVersion> versions) {
         List<ByteBuffer> values = new ArrayList<>(versions.size());
         versions.forEach(each -> values.add(ByteBuffer.wrap(each.version().value())));
-        return values;
+        return encode(versions, values);
     }
 
     /** The same with the remaining bytes of these buffers in place of the values. Does not move them. */
@@ -66,7 +62,7 @@ public final class BlockFormat {
         long first = versions.getFirst().change();
         out.putInt(Integer.BYTES, versions.size()).putLong(2 * Integer.BYTES, first);
         int table = HEADER_BYTES;
-        out.position(HEADER_BYTES + versions.size() * TABLE_ENTRY_BYTES);
+        out.position(tableEntry(versions.size()));
         for (int i = 0; i < versions.size(); i++) {
             StoredVersion each = versions.get(i);
             out.putInt(table, Math.toIntExact(each.change() - first));
@@ -151,7 +147,71 @@ public final class BlockFormat {
     }
 
     static int count(byte[] block) {
-        return intAt(block, Integer.BYTES);
+        return count(block, 0);
+    }
+
+    /** The same for a block that starts within an array. */
+    static int count(byte[] array, int from) {
+        return intAt(array, from + Integer.BYTES);
+    }
+
+    /** Returns whether a part of an array has ascending changes, and versions that fill it. It may have any content. */
+    static boolean hasValidTable(byte[] array, int from, int to) {
+        int count = to - from < HEADER_BYTES ? 0 : count(array, from);
+        if (count < 1 || count > BlockUsage.MOST_VERSIONS || tableEntry(count) >= to - from) {
+            return false;
+        }
+        int distance = -1;
+        int offset = 0;
+        for (int i = 0; i < count; i++) {
+            int nextDistance = intAt(array, from + tableEntry(i));
+            int nextOffset = intAt(array, from + tableEntry(i) + Integer.BYTES);
+            boolean follows = i == 0
+                    ? nextDistance == 0 && nextOffset == tableEntry(count)
+                    : nextDistance > distance && nextOffset > offset;
+            if (!follows) {
+                return false;
+            }
+            distance = nextDistance;
+            offset = nextOffset;
+        }
+        return offset < to - from;
+    }
+
+    private static int tableEntry(int index) {
+        return HEADER_BYTES + index * TABLE_ENTRY_BYTES;
+    }
+
+    /** Shifts the changes of a block, so that it starts with this one. */
+    static void renumber(byte[] block, long firstChange) {
+        LONGS.set(block, 2 * Integer.BYTES, firstChange);
+        INTS.set(block, 0, checksum(ByteBuffer.wrap(block)));
+    }
+
+    /** Returns a block in which each value is replaced by its size, an int. */
+    static byte[] withSizesForValues(byte[] block) {
+        int count = count(block);
+        int[] valueBytes = new int[count];
+        int size = block.length;
+        for (int i = 0; i < count; i++) {
+            valueBytes[i] = at(block, i).afterKey().skipNumbers();
+            size += Integer.BYTES - valueBytes[i];
+        }
+        byte[] result = new byte[size];
+        int in = tableEntry(count);
+        int out = in;
+        System.arraycopy(block, 0, result, 0, in);
+        for (int i = 0; i < count; i++) {
+            int end = end(block, 0, block.length, i);
+            int length = end - in - valueBytes[i];
+            INTS.set(result, tableEntry(i) + Integer.BYTES, out);
+            System.arraycopy(block, in, result, out, length);
+            INTS.set(result, out + length, valueBytes[i]);
+            out += length + Integer.BYTES;
+            in = end;
+        }
+        INTS.set(result, 0, checksum(ByteBuffer.wrap(result)));
+        return result;
     }
 
     private static long firstChange(byte[] block) {
@@ -160,7 +220,11 @@ public final class BlockFormat {
 
     /** Returns the change number of a version. */
     static long change(byte[] block, int index) {
-        return firstChange(block) + intAt(block, HEADER_BYTES + index * TABLE_ENTRY_BYTES);
+        return firstChange(block) + intAt(block, tableEntry(index));
+    }
+
+    static long lastChange(byte[] block) {
+        return change(block, count(block) - 1);
     }
 
     /** Returns the index of the first version that is not before a change, or the number of versions. */
@@ -216,7 +280,7 @@ public final class BlockFormat {
         int from = 0;
         int to = Math.clamp(distance + 1, 0, count);
         for (int index = to - 1; from < to; index = (from + to) >>> 1) { // without gaps, the first try finds it
-            int entry = HEADER_BYTES + index * TABLE_ENTRY_BYTES;
+            int entry = tableEntry(index);
             if (block.getInt(entry) < distance) {
                 from = index + 1;
             } else if (block.getInt(entry) > distance) {
@@ -245,9 +309,20 @@ public final class BlockFormat {
     }
 
     private static VersionReader at(byte[] block, int index) {
-        int offset = HEADER_BYTES + index * TABLE_ENTRY_BYTES + Integer.BYTES;
-        int end = index + 1 < count(block) ? intAt(block, offset + TABLE_ENTRY_BYTES) : block.length;
-        return new VersionReader(block, intAt(block, offset), end);
+        return at(block, 0, block.length, index);
+    }
+
+    /** Returns a reader for a version of the block that fills a part of an array. */
+    static VersionReader at(byte[] array, int from, int to, int index) {
+        return new VersionReader(array, start(array, from, index), end(array, from, to, index));
+    }
+
+    private static int start(byte[] array, int from, int index) {
+        return from + intAt(array, from + tableEntry(index) + Integer.BYTES);
+    }
+
+    private static int end(byte[] array, int from, int to, int index) {
+        return index + 1 < count(array, from) ? start(array, from, index + 1) : to;
     }
 
     static int intAt(byte[] bytes, int at) {

@@ -41,7 +41,7 @@ final class BlockLoader {
     /** Removes the versions of later changes from a block. Returns its head. */
     private byte[] cut(long number, long lastChange) {
         byte[] head = file.head(number);
-        if (BlockFormat.change(head, BlockFormat.count(head) - 1) <= lastChange) {
+        if (BlockFormat.lastChange(head) <= lastChange) {
             return head;
         }
         file.put(file.read(number).stream()

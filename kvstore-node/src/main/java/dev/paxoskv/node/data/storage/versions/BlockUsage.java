@@ -12,6 +12,8 @@ final class BlockUsage {
     /** The number of longs for the usage of one block: one for all versions, and one for the dead ones. */
     static final int WORDS = 2;
 
+    static final int MOST_VERSIONS = Short.MAX_VALUE;
+
     private static final int SIZE_BITS = 24;
     private static final int MOST_SIZE = (1 << SIZE_BITS) - 1;
 
@@ -23,7 +25,7 @@ final class BlockUsage {
     private int deadValueBytes;
 
     void pack(long[] words, int at) {
-        assert keyBytes <= MOST_SIZE && valueBytes <= MOST_SIZE && versions <= Short.MAX_VALUE : "a block is too large";
+        assert keyBytes <= MOST_SIZE && valueBytes <= MOST_SIZE && versions <= MOST_VERSIONS : "a block is too large";
         words[at] = ((long) versions << SIZE_BITS | keyBytes) << SIZE_BITS | valueBytes;
         words[at + 1] = ((long) deadVersions << SIZE_BITS | deadKeyBytes) << SIZE_BITS | deadValueBytes;
     }

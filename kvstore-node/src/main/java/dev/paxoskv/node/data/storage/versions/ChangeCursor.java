@@ -94,6 +94,19 @@ final class ChangeCursor implements VersionCursor {
         return here().mayBeDead() && !index.find(key()).hasChange(here().change());
     }
 
+    /** The block of the last change may still be open. It is never returned, so that the result does not depend on the time. */
+    @Override
+    public byte @Nullable [] takeBlock() {
+        Blocks.Found found = here();
+        byte[] block = found.block();
+        if (found.mayBeDead() || found.index() > 0 || BlockFormat.lastChange(block) >= lastChange) {
+            return null;
+        }
+        here = Blocks.Found.inBlock(block, BlockFormat.count(block) - 1, false, found.moves());
+        nextChange = BlockFormat.lastChange(block) + 1;
+        return block;
+    }
+
     private Blocks.Found here() {
         Blocks.Found found = here;
         if (found == null) {

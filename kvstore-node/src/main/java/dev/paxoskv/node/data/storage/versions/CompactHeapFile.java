@@ -1,7 +1,5 @@
 package dev.paxoskv.node.data.storage.versions;
 
-import dev.paxoskv.node.data.storage.versions.index.StoredVersion;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +22,7 @@ public final class CompactHeapFile extends HeapStateFile {
         @Override
         public byte @Nullable [] get(long block) {
             byte[] content = CompactHeapFile.this.get(block);
-            if (content == null) {
-                return null;
-            }
-            List<StoredVersion> versions = BlockFormat.decode(content);
-            return BlockHead.of(versions, BlockFormat.valuesOf(versions));
+            return content == null ? null : BlockHead.of(content);
         }
 
         @Override

@@ -5,6 +5,7 @@ import dev.paxoskv.node.data.storage.versions.index.StoredVersion;
 import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.StateSink;
 import dev.paxoskv.node.statemachine.store.Version;
+import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,7 +53,7 @@ public final class StateWriter implements StateSink {
 
     @Override
     public void add(byte[] key, Version version) {
-        count(key, version);
+        count(key, version.info());
         if (inOrder) {
             append(key, version, ByteBuffer.wrap(version.value()));
         } else {
@@ -60,21 +61,35 @@ public final class StateWriter implements StateSink {
         }
     }
 
-    /** Copies each value only once, into its block, unless the versions must be sorted. */
+    /** Stores a {@link ReceivedBlock} as it is. Copies other values only once, unless the versions must be sorted. */
     @Override
     public void addAll(List<BorrowedVersion> borrowed) {
         if (!inOrder) {
             StateSink.super.addAll(borrowed);
             return;
         }
+        if (borrowed instanceof ReceivedBlock block) {
+            adopt(block);
+            return;
+        }
         for (BorrowedVersion each : borrowed) {
-            count(each.key(), each.numbers());
+            count(each.key(), each.numbers().info());
             append(each.key(), each.numbers(), each.value());
         }
         endBlock();
     }
 
-    private void count(byte[] key, Version version) {
+    private void adopt(ReceivedBlock received) {
+        endBlock();
+        byte[] block = received.copyAs(lastChange + 1);
+        for (int i = 0; i < received.size(); i++) {
+            count(BlockFormat.key(block, i), BlockFormat.info(block, i));
+        }
+        lastChange = BlockFormat.lastChange(block);
+        write(block);
+    }
+
+    private void count(byte[] key, VersionInfo version) {
         boolean hasPredecessor = version.modRevision() > compactRevision && version.version() != 1;
         boolean isKnown = hasPredecessor || Arrays.equals(key, lastKey);
         indexBytes += isKnown ? KeyIndex.CHANGE_BYTES : KeyIndex.bytesOf(1, key.length);
@@ -126,11 +141,15 @@ public final class StateWriter implements StateSink {
         if (versions.isEmpty()) {
             return;
         }
-        var _ = blocks.put(versions, values);
-        indexBytes += Block.WORDS * Long.BYTES;
+        write(BlockFormat.encode(versions, values));
         versions.clear();
         values.clear();
         bytes = 0;
+    }
+
+    private void write(byte[] block) {
+        blocks.put(block);
+        indexBytes += Block.WORDS * Long.BYTES;
         blocks.limitMemory();
     }
 }

@@ -1,5 +1,6 @@
 package dev.paxoskv.node.data.storage.versions;
 
+import dev.paxoskv.node.statemachine.store.BorrowedVersion;
 import dev.paxoskv.node.statemachine.store.Version;
 import dev.paxoskv.node.statemachine.store.VersionInfo;
 import java.nio.BufferUnderflowException;
@@ -12,6 +13,8 @@ import java.util.Objects;
  * the native executable a {@code ByteBuffer} costs a call for each byte.
  */
 final class VersionReader {
+    private static final int NUMBERS = 5;
+    private static final byte[] NO_VALUE = {};
 
     private final byte[] bytes;
     private final int end;
@@ -53,6 +56,25 @@ final class VersionReader {
         return new VersionInfo(modRevision, number(), number(), number(), end - at);
     }
 
+    /** Returns the key and the numbers, and the value without a copy. */
+    BorrowedVersion borrowed() {
+        byte[] key = key();
+        Version numbers = new Version(number(), (int) number(), number(), number(), number(), NO_VALUE);
+        return new BorrowedVersion(key, numbers, ByteBuffer.wrap(bytes, at, end - at));
+    }
+
+    long modRevision() {
+        return number();
+    }
+
+    /** Returns the size of the value. */
+    int skipNumbers() {
+        for (int i = 0; i < NUMBERS; i++) {
+            number();
+        }
+        return end - at;
+    }
+
     int subRevision() {
         number();
         return (int) number();
@@ -60,7 +82,7 @@ final class VersionReader {
 
     /** Returns the value without a copy. */
     ByteBuffer value() {
-        int length = info().valueBytes();
+        int length = skipNumbers();
         return ByteBuffer.wrap(bytes, at, length);
     }
 

@@ -26,6 +26,7 @@ import dev.paxoskv.etcd.SnapshotResponse;
 import dev.paxoskv.etcd.StatusRequest;
 import dev.paxoskv.etcd.StatusResponse;
 import dev.paxoskv.node.data.snapshot.Rope;
+import dev.paxoskv.node.data.snapshot.SnapshotFormat;
 import dev.paxoskv.node.paxos.model.ChangeOutcome;
 import dev.paxoskv.node.paxos.model.ChangeOutcome.Reason;
 import dev.paxoskv.node.paxos.model.MemberId;
@@ -231,8 +232,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     /** The snapshot has PaxosKV's own format. Its length and its SHA-256 are as etcd's clients expect. */
     @Override
     public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
-        snapshots.begin(observer).stream(
-                context -> maintenance.snapshot(context).thenApply(this::messages));
+        snapshots.begin(observer).stream(context ->
+                maintenance.snapshot(context, SnapshotFormat.BY_REVISION).thenApply(this::messages));
     }
 
     private StreamedAnswer.Source<Maintenance.SnapshotPart, SnapshotResponse> messages(Maintenance.Snapshot snapshot) {

@@ -62,10 +62,11 @@ class SnapshotRouteTest extends HttpTestBase {
     }
 
     @Test
-    void sendsFormat2UnlessTheClientCannotReadIt() throws IOException {
+    void sendsFormat3OnlyToAClientThatCanReadIt() throws IOException {
         assertThat(formatOf("")).isEqualTo(SnapshotFormat.BY_REVISION);
         request().get(SNAPSHOT + "?max_format=1").then().statusCode(400);
         assertThat(formatOf("?max_format=2")).isEqualTo(SnapshotFormat.BY_REVISION);
+        assertThat(formatOf("?max_format=3")).isEqualTo(SnapshotFormat.BLOCKS);
         assertThat(formatOf("?max_format=99")).isEqualTo(SnapshotFormat.NEWEST);
         request().get(SNAPSHOT + "?max_format=new").then().statusCode(400);
     }

@@ -17,18 +17,19 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code GET /api/v1/admin/snapshot}: the whole store in the format of snapshot files. A raw route, because it is a stream. */
 public record SnapshotRoute(Services services) {
-    /** Sends a snapshot, unless the client says that it cannot read its format. */
+    /** Sends a snapshot in a format that the client can read. */
     public void send(Exchange exchange) {
-        int format = SnapshotFormat.NEWEST.number();
-        long readable = exchange.onlyReads().target().positive("max_format", format);
-        if (readable < format) {
-            throw Problem.invalid("max_format is " + readable + ", but snapshots have format " + format
-                    + ". Omit the parameter, and read the snapshot with this version of paxoskv");
+        int oldest = SnapshotFormat.BY_REVISION.number();
+        long readable = exchange.onlyReads().target().positive("max_format", oldest);
+        if (readable < oldest) {
+            throw Problem.invalid("max_format is " + readable + ", but snapshots have at least format 2."
+                    + " Omit the parameter, and read the snapshot with this version of paxoskv");
         }
+        SnapshotFormat format = SnapshotFormat.forReader(readable);
         exchange.when(
                 exchange.target().flag("rescue")
-                        ? services.maintenance().rescue(exchange.context())
-                        : services.maintenance().snapshot(exchange.context()),
+                        ? services.maintenance().rescue(exchange.context(), format)
+                        : services.maintenance().snapshot(exchange.context(), format),
                 snapshot -> new Download(exchange, snapshot).start());
     }
 
