@@ -44,6 +44,7 @@ class UpgradeIT {
                 roll(cluster, PackagedProgram.LAUNCHER, load);
                 awaitFeatureLevel(cluster, Envelope.PROTOCOL_VERSION);
                 assertCommandLineWorks(previous, cluster.member(0));
+                assertReleaseReadsNewSnapshots(previous, cluster.member(0));
                 awaitWrites(load);
                 roll(cluster, previous, load);
             }
@@ -135,10 +136,22 @@ class UpgradeIT {
         assertThat(run(previous, upgraded, "member", "list", "-o", "json")).contains(address);
     }
 
+    /** Each command verifies the whole snapshot. */
+    private void assertReleaseReadsNewSnapshots(Path previous, Member upgraded) {
+        run(previous, upgraded, "snapshot", "save", directory.resolve("by-release").toString());
+        String file = directory.resolve("for-release").toString();
+        run(PackagedProgram.LAUNCHER, upgraded, "snapshot", "save", file, "--max-format=2");
+        assertThat(run(previous, List.of("snapshot", "status", file))).contains("REVISION");
+    }
+
     private String run(Path launcher, Member member, String... command) {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.add("--endpoints=http://127.0.0.1:" + member.ports().http());
         arguments.add("--timeout=60");
+        return run(launcher, arguments);
+    }
+
+    private String run(Path launcher, List<String> arguments) {
         try (NodeProcess process = new NodeProcess(arguments, directory.resolve("command-" + ++commands + ".log"))) {
             process.launchedBy(launcher).start();
             assertThat(process.awaitEnd(TestCluster.PATIENCE))
