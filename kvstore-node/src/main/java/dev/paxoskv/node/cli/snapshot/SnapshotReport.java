@@ -68,7 +68,7 @@ public record SnapshotReport(SnapshotFile.Verified snapshot, Encryption encrypti
                 header.featureLevel(),
                 snapshot.sha256(),
                 members));
-        return withEncryption(json, encryption);
+        return withEncryption(json.put("format_version", header.format().number()), encryption);
     }
 
     /** Adds the fields that say whether a backup is encrypted. */

@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
                 to --work-dir.
 
                 JSON fields: cluster_id, log_index, revision, compact_revision, keys, old_versions, size_bytes, \
-                taken, config_epoch, feature_level, sha256, members. Each of the 'members' has 'member_id', 'name' \
-                and 'role'.
+                taken, config_epoch, feature_level, sha256, members, format_version. Each of the 'members' has \
+                'member_id', 'name' and 'role'.
 
                 Examples:
                   paxoskv snapshot status backup.snapshot

@@ -95,6 +95,16 @@ class SnapshotCommandsTest {
     }
 
     @Test
+    void saveAsksOnlyForAFormatThatNodesWrite() throws IOException {
+        node.answering(200, BINARY, snapshot);
+        assertThat(save("backup", "--max-format=1").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(save("backup", "--max-format=4").errors()).contains("--max-format must be 2 or 3");
+        assertThat(names()).isEmpty();
+        assertThat(save("backup", "--max-format=2").exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(node.requests()).containsExactly("GET /api/v1/admin/snapshot?max_format=2");
+    }
+
+    @Test
     void saveOverwritesFilesOnlyWithForce() throws IOException {
         Files.writeString(directory.resolve("backup"), "precious");
         CommandLineRun run = save("backup");
@@ -155,6 +165,7 @@ class SnapshotCommandsTest {
         JsonNode told = new ObjectMapper().readTree(Files.readString(result));
         assertThat(told.path("revision").asText()).isEqualTo(Integer.toString(KEYS + 1));
         assertThat(told.path("sha256").asText()).hasSize(64);
+        assertThat(told.path("format_version").asInt()).isEqualTo(3);
         assertThat(Files.size(result))
                 .as("maximum size of a pod's termination message")
                 .isLessThan(4096);
