@@ -138,7 +138,12 @@ class UpgradeIT {
 
     /** Each command verifies the whole snapshot. */
     private void assertReleaseReadsNewSnapshots(Path previous, Member upgraded) {
-        run(previous, upgraded, "snapshot", "save", directory.resolve("by-release").toString());
+        run(
+                previous,
+                upgraded,
+                "snapshot",
+                "save",
+                directory.resolve("by-release").toString());
         String file = directory.resolve("for-release").toString();
         run(PackagedProgram.LAUNCHER, upgraded, "snapshot", "save", file, "--max-format=2");
         assertThat(run(previous, List.of("snapshot", "status", file))).contains("REVISION");
